@@ -4,11 +4,11 @@
 //! instructions. To compare with another commit, build this file there and set `FAULTLINE_BASELINE` to
 //! its executable.
 
-use faultline::protocols::transactions::PROTOCOLS;
-use faultline::scenario::catalogue::Catalogue;
-use faultline::scenario::link::Link;
-use faultline::search::fault_injection::{Search, SearchRequest, StopCondition};
-use faultline::search::share::Share;
+use faultline_scenario::catalogue::Catalogue;
+use faultline_scenario::link::Link;
+use faultline_search::fault_injection::{Search, SearchRequest, StopCondition};
+use faultline_search::share::Share;
+use faultline_transactions::PROTOCOLS;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::time::Instant;

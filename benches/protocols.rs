@@ -3,13 +3,13 @@
 //! `cargo bench --bench protocols -- BASELINE` also runs `BASELINE`, this benchmark's executable from another commit, in
 //! turns with this one. Each search is a process of its own. Instructions are counted if Valgrind is installed.
 
-use faultline::check::model::Model;
-use faultline::check::search::Search;
-use faultline::check::state_space::TimerRule;
-use faultline::protocols::CATALOGUE;
-use faultline::scenario::catalogue::Catalogue;
-use faultline::scenario::link::Link;
-use faultline::search::model_check::CheckRequest;
+use faultline_catalogue::CATALOGUE;
+use faultline_check::model::Model;
+use faultline_check::search::Search;
+use faultline_check::state_space::TimerRule;
+use faultline_scenario::catalogue::Catalogue;
+use faultline_scenario::link::Link;
+use faultline_search::model_check::CheckRequest;
 use std::env;
 use std::path::{Path, PathBuf};
 use std::process::Command;

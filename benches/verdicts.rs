@@ -1,11 +1,11 @@
 //! How far a default search gets with correct designs, and how long it takes: `cargo bench --bench verdicts`.
 
-use faultline::protocols::CATALOGUE;
-use faultline::scenario::catalogue::Catalogue;
-use faultline::scenario::link::Link;
-use faultline::scenario::program;
-use faultline::search::Search as _;
-use faultline::search::default_search::{Request, Search};
+use faultline_catalogue::CATALOGUE;
+use faultline_scenario::catalogue::Catalogue;
+use faultline_scenario::link::Link;
+use faultline_scenario::program;
+use faultline_search::Search as _;
+use faultline_search::default_search::{Request, Search};
 use std::time::Instant;
 
 const KNOWN: Catalogue = Catalogue(CATALOGUE);

@@ -4,16 +4,16 @@
 mod command;
 
 use command::streams;
-use faultline::command::{BAD_INPUT, FINE};
-use faultline::protocols::CATALOGUE;
-use faultline::protocols::components::balancing::algorithms::{EnvoyRing, Maglev, NginxRing, NginxSmooth, jump};
-use faultline::protocols::components::balancing::{Balancer, Fleet, Provider, Request};
-use faultline::scenario::catalogue::Catalogue;
-use faultline::scenario::link::Link;
-use faultline::scenario::run::Run;
-use faultline::scenario::wire::WireRun;
-use faultline::search::fault_injection;
-use faultline::search::model_check;
+use faultline_catalogue::CATALOGUE;
+use faultline_cli::{BAD_INPUT, FINE};
+use faultline_components::balancing::algorithms::{EnvoyRing, Maglev, NginxRing, NginxSmooth, jump};
+use faultline_components::balancing::{Balancer, Fleet, Provider, Request};
+use faultline_scenario::catalogue::Catalogue;
+use faultline_scenario::link::Link;
+use faultline_scenario::run::Run;
+use faultline_scenario::wire::WireRun;
+use faultline_search::fault_injection;
+use faultline_search::model_check;
 use serde_json::Value;
 use std::collections::BTreeSet;
 use std::fs;

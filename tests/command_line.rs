@@ -15,11 +15,12 @@ mod outlets;
 #[path = "command_line/own_code.rs"]
 mod own_code;
 
-use faultline::command::{BAD_INPUT, FINE, INCOMPLETE, VIOLATED};
-use faultline::protocols::{CATALOGUE, Protocol};
-use faultline::scenario::catalogue::Catalogue;
-use faultline::scenario::link::Link;
-use faultline::scenario::run::Run;
+use faultline_catalogue::CATALOGUE;
+use faultline_cli::{BAD_INPUT, FINE, INCOMPLETE, VIOLATED};
+use faultline_protocol::Protocol;
+use faultline_scenario::catalogue::Catalogue;
+use faultline_scenario::link::Link;
+use faultline_scenario::run::Run;
 use serde_json::Value;
 use std::process::Command;
 use std::sync::LazyLock;
@@ -41,13 +42,13 @@ fn png_and_gif_exports_embed_their_link() {
         let mut file = Vec::new();
         let mut err = Vec::new();
         assert_eq!(
-            faultline::command::main(catalogue(), &arguments, &mut file, &mut err),
+            faultline_cli::main(catalogue(), &arguments, &mut file, &mut err),
             FINE,
             "{}",
             String::from_utf8_lossy(&err)
         );
         assert!(file.starts_with(signature) && file.len() > 5_000, "{format}: {} bytes", file.len());
-        let link = faultline::export::carrier::read(&file, catalogue()).expect("the file carries its link");
+        let link = faultline_export::carrier::read(&file, catalogue()).expect("the file carries its link");
         assert_eq!(link.entry.map(|entry| entry.id), Some("2pc-all-yes"));
     }
 }

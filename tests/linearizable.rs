@@ -4,8 +4,8 @@
 mod command;
 
 use command::streams;
-use faultline::command::{BAD_INPUT, FINE, INCOMPLETE, VIOLATED};
-use faultline::export::history::{Source, open};
+use faultline_cli::{BAD_INPUT, FINE, INCOMPLETE, VIOLATED};
+use faultline_export::history::{Source, open};
 use serde_json::Value;
 use std::fs;
 use std::path::PathBuf;
@@ -137,23 +137,6 @@ fn reaching_the_memory_limit_is_undecided() {
         (code, out.lines().next()),
         (INCOMPLETE, Some("undecided: the search reached its memory limit; raise --memory"))
     );
-}
-
-#[test]
-#[expect(deprecated)]
-fn the_released_reader_still_works() {
-    use faultline::check::jepsen::{self, Nil, Reading, Specification};
-    use faultline::check::linearizable::{Effort, Linearizability, check};
-    let text = fs::read_to_string(history("zero-at-first.log")).unwrap();
-    let reading = Reading { specification: Specification::fitting(&text), initial: None, nil: Nil::Nothing };
-    let recorded = jepsen::read(&text, reading.specification, reading.nil).unwrap();
-    let Linearizability::Not { operation } = check(&reading.keys(), &recorded.history, 1_000).verdict else { panic!() };
-    assert_eq!(recorded.places[operation].answered.as_ref().unwrap().number, 14);
-    let other = reading.otherwise(&text, &recorded, operation, &mut Effort::up_to(1_000));
-    assert_eq!(other.unwrap().initial.as_deref(), Some("0"));
-    let again =
-        jepsen::read(&jepsen::written(&recorded.history, reading.specification), reading.specification, reading.nil);
-    assert_eq!(again.unwrap().history.calls(), recorded.history.calls());
 }
 
 /// The encodings that Windows and PowerShell write.

@@ -1,11 +1,12 @@
 //! The memory budget of a long run: at most 64 MB for 100,000 events, including snapshots. This is a separate test
 //! binary because it counts every allocation.
 
-use faultline::protocols::{CATALOGUE, Protocol, Value};
-use faultline::scenario::Scenario;
-use faultline::scenario::run::Run;
-use faultline::sim::driver::Limits;
-use faultline::sim::time::Span;
+use faultline_catalogue::CATALOGUE;
+use faultline_protocol::{Protocol, Value};
+use faultline_scenario::Scenario;
+use faultline_scenario::run::Run;
+use faultline_sim::driver::Limits;
+use faultline_sim::time::Span;
 use std::alloc::{GlobalAlloc, Layout, System};
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::{Duration, Instant};

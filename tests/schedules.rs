@@ -3,7 +3,7 @@
 #[path = "support/command.rs"]
 mod command;
 
-use faultline::command::{BAD_INPUT, FINE};
+use faultline_cli::{BAD_INPUT, FINE};
 use serde_json::Value;
 use std::path::{Path, PathBuf};
 use std::{env, fs};

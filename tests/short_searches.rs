@@ -3,7 +3,7 @@
 #[path = "support/command.rs"]
 mod command;
 
-use faultline::command::{FINE, VIOLATED};
+use faultline_cli::{FINE, VIOLATED};
 
 #[track_caller]
 fn run(line: &str, expected: i32) -> String {

@@ -5,8 +5,8 @@
 //! Crates hash as they are made to, mostly faster than what a product's ring is defined by (MD5), so that a line compares
 //! algorithms together with their hash.
 
-use faultline::protocols::components::balancing::{Algorithm, Balancer, Fleet, Provider, Request, Settings};
-use faultline::sim::random::draw;
+use faultline_components::balancing::{Algorithm, Balancer, Fleet, Provider, Request, Settings};
+use faultline_sim::random::draw;
 use std::env;
 use std::hint::black_box;
 use std::net::{IpAddr, Ipv4Addr, SocketAddr};

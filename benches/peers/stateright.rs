@@ -10,8 +10,8 @@ mod paxos;
 #[path = "stateright/two_phase.rs"]
 mod two_phase;
 
-use faultline::check::search::{End, Options, Search};
-use faultline::models::{ReferenceModel, paxos_as_protocol};
+use faultline_check::search::{End, Options, Search};
+use faultline_models::{ReferenceModel, paxos_as_protocol};
 use stateright::{Checker, Model};
 use std::env;
 use std::fs;

@@ -1,10 +1,10 @@
 //! Aliases of link keys, for every protocol and scenario.
 
 use crate::catalogue::KNOWN;
-use faultline::protocols::CATALOGUE;
-use faultline::scenario::alias::{parameter, standard};
-use faultline::scenario::link::Link;
-use faultline::sim::fault::Fault;
+use faultline_catalogue::CATALOGUE;
+use faultline_scenario::alias::{parameter, standard};
+use faultline_scenario::link::Link;
+use faultline_sim::fault::Fault;
 use std::collections::BTreeSet;
 
 fn read(text: &str) -> Link {

@@ -1,8 +1,8 @@
 //! Changes to the assumptions of a protocol that excludes some of its faults.
 
 use crate::catalogue::KNOWN;
-use faultline::scenario::assumptions::statement;
-use faultline::scenario::link::Link;
+use faultline_scenario::assumptions::statement;
+use faultline_scenario::link::Link;
 
 #[test]
 fn a_link_carries_every_assumption() {

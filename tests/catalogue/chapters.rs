@@ -1,11 +1,12 @@
 //! Every chapter's searches, tasks and tables. `crates/chapters` tests its text and its runs.
 
 use super::{KNOWN, run};
-use faultline::chapters::live::{Outcome, check_task};
-use faultline::chapters::{Attempt, CHAPTERS, Chapter, Search, Task, asking};
-use faultline::check::Verdict;
-use faultline::scenario::run::Run;
-use faultline::search::default_search::{self, Request};
+use faultline_chapters::live::{Outcome, check_task};
+use faultline_chapters::{Attempt, CHAPTERS, Chapter, Search, Task, asking};
+use faultline_check::Verdict;
+use faultline_scenario::run::Run;
+use faultline_search::default_search;
+use faultline_search::default_search::Request;
 
 fn ends<'a>(run: &'a Run, property: &str) -> &'a Verdict {
     let result = run.verdicts.iter().find(|result| result.property.id == property);

@@ -3,13 +3,13 @@
 
 use crate::catalogue::KNOWN;
 use crate::command::streams;
-use faultline::command::FINE;
-use faultline::protocols::COMPARISONS;
-use faultline::protocols::comparison::{Column, Comparison};
-use faultline::scenario::link::Link;
-use faultline::scenario::run::Run;
-use faultline::search::comparison_table::{Tabulation, figure, link};
-use faultline::search::share::Share;
+use faultline_catalogue::COMPARISONS;
+use faultline_cli::FINE;
+use faultline_protocol::comparison::{Column, Comparison};
+use faultline_scenario::link::Link;
+use faultline_scenario::run::Run;
+use faultline_search::comparison_table::{Tabulation, figure, link};
+use faultline_search::share::Share;
 use std::fs;
 use std::path::PathBuf;
 

@@ -3,16 +3,17 @@
 use super::steps::assert_fits;
 use super::suggestions::{applied, edited_runs};
 use crate::catalogue::{KNOWN, run};
-use faultline::export::{Export, Form};
-use faultline::picture::panel::Topic;
-use faultline::picture::steps::pair::{Contents, PairPicture};
-use faultline::picture::steps::stage::suited_to;
-use faultline::protocols::entry::SuggestedChange;
-use faultline::scenario::link::{Diagram, Link};
-use faultline::scenario::outline::{Pair, Row, RowKind};
-use faultline::scenario::run::Run;
-use faultline::text::Language;
+use faultline_export::{Export, Form};
+use faultline_figure::pair::Pair;
+use faultline_picture::panel::Topic;
+use faultline_picture::steps::pair::{Contents, PairPicture};
+use faultline_picture::steps::stage::suited_to;
+use faultline_protocol::entry::SuggestedChange;
 use faultline_scenario::edits::Edit;
+use faultline_scenario::link::{Diagram, Link};
+use faultline_scenario::outline::{Row, RowKind};
+use faultline_scenario::run::Run;
+use faultline_text::Language;
 
 const KEY_PER_ATTEMPT: &str = "1/idempotent-request-answer-lost?mistake=key-per-attempt";
 

@@ -1,13 +1,13 @@
 //! Every scenario's preview card and exports.
 
 use super::runs;
-use faultline::export::card;
-use faultline::picture::panel::{Kind, Topic};
-use faultline::picture::steps::stage;
-use faultline::picture::svg::TOKENS;
-use faultline::scenario::link::Diagram;
-use faultline::scenario::run::Run;
-use faultline::text::Language;
+use faultline_export::card;
+use faultline_picture::panel::{Kind, Topic};
+use faultline_picture::steps::stage;
+use faultline_picture::svg::TOKENS;
+use faultline_scenario::link::Diagram;
+use faultline_scenario::run::Run;
+use faultline_text::Language;
 
 /// An element, and the start of its class.
 type Mark = (&'static str, &'static str);
@@ -76,9 +76,9 @@ fn every_card_has_a_fitting_question_literal_colours_and_its_own_marks() {
 
 mod release {
     use super::*;
-    use faultline::export::{Export, Form};
-    use faultline::scenario::catalogue::Listed;
-    use faultline::scenario::link::Link;
+    use faultline_export::{Export, Form};
+    use faultline_scenario::catalogue::Listed;
+    use faultline_scenario::link::Link;
 
     #[test]
     #[ignore = "release"]

@@ -1,10 +1,10 @@
 //! Faults in the catalogue's protocols: their descriptions, why one never triggers, and partitions of a resized cluster.
 
 use crate::catalogue::{KNOWN, run, scenario};
-use faultline::protocols::Value;
-use faultline::scenario::link::Link;
-use faultline::scenario::untriggered::{reason, untriggered};
-use faultline::scenario::words::Words;
+use faultline_protocol::Value;
+use faultline_scenario::link::Link;
+use faultline_scenario::untriggered::{reason, untriggered};
+use faultline_scenario::words::Words;
 
 #[test]
 fn every_catalogue_fault_names_its_nodes_by_display_name() {

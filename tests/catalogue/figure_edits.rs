@@ -2,16 +2,19 @@
 
 use super::steps::assert_fits;
 use crate::catalogue::{KNOWN, run, runs};
-use faultline::export::{Export, Form};
-use faultline::picture::steps::Steps;
-use faultline::protocols::annotation::{Annotation, Extra, Figure, Name};
-use faultline::protocols::card::literal;
-use faultline::scenario::link::Link;
-use faultline::scenario::outline::{Draft, Pair, Reason, Row, RowKind, Sheet};
-use faultline::scenario::run::Run;
-use faultline::sim::trace::NodeId;
-use faultline::text::{Language, Text};
+use faultline_export::{Export, Form};
+use faultline_figure::draft::Draft;
+use faultline_figure::pair::Pair;
+use faultline_picture::steps::Steps;
+use faultline_protocol::annotation::{Annotation, Extra, Figure, Name};
+use faultline_protocol::card::literal;
 use faultline_scenario::figure_edits::encoding::encode;
+use faultline_scenario::link::Link;
+use faultline_scenario::outline::sheet::Sheet;
+use faultline_scenario::outline::{Reason, Row, RowKind};
+use faultline_scenario::run::Run;
+use faultline_sim::trace::NodeId;
+use faultline_text::{Language, Text};
 
 const CHARGED_TWICE: &str = "1/idempotent-request-answer-lost?mistake=key-per-attempt";
 const PAY: &str = "1/own?drop=bank:charge-reply:api";
@@ -212,7 +215,7 @@ fn a_typical_figure_adds_under_600_characters_and_its_file_reopens_it() {
     let [plain, whole] = [run.unedited(), &run].map(|run| Link::of(run.scenario.clone()).to_string());
     assert!(whole.len() - plain.len() < 600, "{whole}");
 
-    let link = faultline::export::carrier::read(export(&run, CHARGED_TWICE, Form::Picture).as_bytes(), KNOWN).unwrap();
+    let link = faultline_export::carrier::read(export(&run, CHARGED_TWICE, Form::Picture).as_bytes(), KNOWN).unwrap();
     assert_eq!(Run::of(link.scenario).figure_edits(), run.figure_edits());
 }
 

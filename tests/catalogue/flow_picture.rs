@@ -1,23 +1,23 @@
 //! The picture of every catalogue scenario at phone and desktop size: cards, labels, folding and the resting frame.
 
 use crate::catalogue::KNOWN;
-use faultline::picture::flow::camera::{Camera, TILE_PX, tile_start};
-use faultline::picture::flow::flow_layout::LEAD_PX;
-use faultline::picture::flow::lanes::Area;
-use faultline::picture::flow::marks::Shape;
-use faultline::picture::flow::recap::Recap;
-use faultline::picture::flow::{Flow, FlowLayout, Layout, Orientation, Target, cards};
-use faultline::picture::svg::{ColourScheme, TOKENS, View, write};
-use faultline::picture::{Axis, Scale};
-use faultline::protocols::Value;
-use faultline::scenario::Scenario;
-use faultline::scenario::catalogue::Listed;
-use faultline::scenario::link::Link;
-use faultline::scenario::run::Run;
-use faultline::sim::fault::{Fault, InjectionPoint};
-use faultline::sim::time::{Instant, Span};
-use faultline::sim::trace::{EventIndex, MessageIndex, NodeId};
-use faultline::text::Language;
+use faultline_picture::flow::camera::{Camera, TILE_PX, tile_start};
+use faultline_picture::flow::flow_layout::LEAD_PX;
+use faultline_picture::flow::lanes::Area;
+use faultline_picture::flow::marks::Shape;
+use faultline_picture::flow::recap::Recap;
+use faultline_picture::flow::{Flow, FlowLayout, Layout, Orientation, Target, cards};
+use faultline_picture::svg::{ColourScheme, TOKENS, View, write};
+use faultline_picture::{Axis, Scale};
+use faultline_protocol::Value;
+use faultline_scenario::Scenario;
+use faultline_scenario::catalogue::Listed;
+use faultline_scenario::link::Link;
+use faultline_scenario::run::Run;
+use faultline_sim::fault::{Fault, InjectionPoint};
+use faultline_sim::time::{Instant, Span};
+use faultline_sim::trace::{EventIndex, MessageIndex, NodeId};
+use faultline_text::Language;
 use std::collections::BTreeSet;
 use std::sync::LazyLock;
 

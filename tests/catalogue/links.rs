@@ -4,13 +4,15 @@
 use crate::catalogue::KNOWN;
 use crate::lease;
 use crate::wild::{LIMITS, Picks, any_picks, any_scenario, cases, with_faults};
-use faultline::protocols::{CATALOGUE, Protocol};
-use faultline::scenario::Scenario;
-use faultline::scenario::catalogue::Catalogue;
-use faultline::scenario::link::{Link, follows, mismatch};
-use faultline::scenario::notation::{Notation, is_fault_key};
-use faultline::scenario::run::Run;
-use faultline::scenario::talk::{self, Talk};
+use faultline_catalogue::CATALOGUE;
+use faultline_figure::talk;
+use faultline_figure::talk::Talk;
+use faultline_protocol::Protocol;
+use faultline_scenario::Scenario;
+use faultline_scenario::catalogue::Catalogue;
+use faultline_scenario::link::{Link, follows, mismatch};
+use faultline_scenario::notation::{Notation, is_fault_key};
+use faultline_scenario::run::Run;
 use proptest::prelude::*;
 use std::collections::HashMap;
 use std::fs;
@@ -233,7 +235,7 @@ fn the_examples_in_the_reference_parse() {
         let whole = match quoted {
             "key=value" => continue,
             _ if quoted.starts_with("1/sql?") => {
-                faultline_sql::Link::parse(quoted, faultline::text::Language::English).expect(quoted);
+                faultline_sql::Link::parse(quoted, faultline_text::Language::English).expect(quoted);
                 continue;
             }
             _ if key == "scene" => {

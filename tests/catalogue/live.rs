@@ -1,15 +1,15 @@
 //! Live's pace and picture, for every sandbox and scenario.
 
 use crate::catalogue::{KNOWN, run};
-use faultline::picture::flow::Area;
-use faultline::picture::live::{Key, Sprite, Stage, target_at};
-use faultline::scenario::live::{Input, Observer, Pace};
-use faultline::scenario::run::Run;
-use faultline::sim::fault::Fault;
-use faultline::sim::time::Instant;
-use faultline::sim::trace::NodeId;
-use faultline::text::Language;
+use faultline_picture::flow::Area;
+use faultline_picture::live::{Key, Sprite, Stage, target_at};
+use faultline_scenario::live::{Input, Observer, Pace};
+use faultline_scenario::run::Run;
+use faultline_sim::fault::Fault;
+use faultline_sim::time::Instant;
+use faultline_sim::trace::NodeId;
 use faultline_testkit::Player;
+use faultline_text::Language;
 use std::collections::BTreeSet;
 
 /// The picture on a phone, in a blog's column, on a laptop, on a small phone, and on that in landscape.
@@ -206,9 +206,9 @@ fn a_restarted_client_takes_operations_again() {
 
 mod release {
     use super::*;
-    use faultline::protocols::{ParameterKind, Value};
-    use faultline::scenario::link::Link;
-    use faultline::sim::fault::FAULTS_MAX;
+    use faultline_protocol::{ParameterKind, Value};
+    use faultline_scenario::link::Link;
+    use faultline_sim::fault::FAULTS_MAX;
 
     #[test]
     #[ignore = "release"]

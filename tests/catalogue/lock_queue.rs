@@ -1,16 +1,16 @@
 //! The lock queue panel, checked against the traces and verdicts of the same runs.
 
 use crate::catalogue::KNOWN;
-use faultline::check::Verdict;
-use faultline::protocols::Protocol;
-use faultline::protocols::locks::components::locking::property;
-use faultline::scenario::catalogue::Listed;
-use faultline::scenario::run::Run;
-use faultline::sim::show::{
+use faultline_check::Verdict;
+use faultline_locks::components::locking::property;
+use faultline_protocol::Protocol;
+use faultline_scenario::catalogue::Listed;
+use faultline_scenario::run::Run;
+use faultline_sim::show::{
     Condition, ConditionKind, Holder, LockState, Panel, Queue, ResourceWrite, WaitsOn, WriterStatus,
 };
-use faultline::sim::time::Instant;
-use faultline::sim::trace::{NodeId, StretchKind};
+use faultline_sim::time::Instant;
+use faultline_sim::trace::{NodeId, StretchKind};
 
 /// The scenarios of all lock protocols.
 fn locks() -> impl Iterator<Item = Listed> {
@@ -115,7 +115,7 @@ fn writes_are_marked_by_the_order_of_grants() {
 fn the_watchdog_renews_the_lease() {
     let run = run("redis-lock-watchdog");
     let scenes: Vec<_> = run.scenes().collect();
-    let of_first = |scene: &faultline::scenario::run::Scene| {
+    let of_first = |scene: &faultline_scenario::run::Scene| {
         holder(queue(&scene.panels)).filter(|holder| holder.node == NodeId(0)).map(|holder| holder.renewals)
     };
     assert_eq!(

@@ -1,11 +1,11 @@
 //! Full-text search of the catalogue, in both languages.
 
-use faultline::protocols::CATALOGUE;
-use faultline::protocols::subjects::numbered;
-use faultline::protocols::topics::topics;
-use faultline::scenario::catalogue::Catalogue;
-use faultline::scenario::lookup::{Coverage, Field, Indexer, Lookup, language_of};
-use faultline::text::Language;
+use faultline_catalogue::CATALOGUE;
+use faultline_index::lookup::{Coverage, Field, Indexer, Lookup, language_of};
+use faultline_index::subjects::numbered;
+use faultline_index::topics::topics;
+use faultline_scenario::catalogue::Catalogue;
+use faultline_text::Language;
 use std::ops::ControlFlow;
 use std::sync::LazyLock;
 
@@ -128,7 +128,7 @@ fn every_match_has_an_excerpt_with_the_words_marked() {
 
 #[test]
 fn a_follow_up_question_of_a_chapter_finds_its_scenario() {
-    let chapter = &faultline::chapters::CHAPTERS[0];
+    let chapter = &faultline_chapters::CHAPTERS[0];
     for follow_up in chapter.follow_ups {
         let results = LOOKUP.search(&follow_up.better.en.split(' ').take(14).collect::<Vec<_>>().join(" "));
         let hit = results.matches.iter().find(|hit| hit.listed.entry.id == follow_up.run);
@@ -263,7 +263,7 @@ fn the_best_match_leads_to_its_chapter() {
 fn a_chapter_title_comes_first_with_its_answer() {
     for (_, subject) in numbered() {
         let Some(id) = subject.chapter() else { continue };
-        let chapter = faultline::chapters::CHAPTERS.iter().find(|chapter| chapter.id == id).unwrap();
+        let chapter = faultline_chapters::CHAPTERS.iter().find(|chapter| chapter.id == id).unwrap();
         for language in [Language::English, Language::SimplifiedChinese] {
             let title = subject.name.in_language(language);
             let found = LOOKUP.search(title).chapters(language);

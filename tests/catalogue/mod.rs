@@ -37,11 +37,12 @@ mod suggestions;
 mod table_of_events;
 mod windows;
 
-use faultline::protocols::{CATALOGUE, Protocol};
-use faultline::scenario::Scenario;
-use faultline::scenario::catalogue::{Catalogue, Listed};
-use faultline::scenario::run::Run;
-use faultline::scenario::side_by_side::are_comparable;
+use faultline_catalogue::CATALOGUE;
+use faultline_protocol::Protocol;
+use faultline_scenario::Scenario;
+use faultline_scenario::catalogue::{Catalogue, Listed};
+use faultline_scenario::run::Run;
+use faultline_scenario::side_by_side::are_comparable;
 
 const KNOWN: Catalogue = Catalogue(CATALOGUE);
 

@@ -1,7 +1,7 @@
 //! Narration describes what really happens, even when a node is wrong about it.
 
 use crate::catalogue::run;
-use faultline::check::measure::Extent;
+use faultline_check::measure::Extent;
 
 #[test]
 fn raft_narration_follows_the_disks_not_the_leaders_view() {

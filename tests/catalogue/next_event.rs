@@ -1,12 +1,12 @@
 //! Choosing the next event, in runs of the catalogue's protocols.
 
 use crate::catalogue::scenario;
-use faultline::scenario::link::Link;
-use faultline::scenario::next::{Endings, Next, PossibleEvent};
-use faultline::scenario::run::Run;
-use faultline::sim::fault::Fault;
-use faultline::sim::schedule::Scheduled;
-use faultline::sim::trace::{EventIndex, Loss, Step, StepKind};
+use faultline_scenario::link::Link;
+use faultline_scenario::next::{Endings, Next, PossibleEvent};
+use faultline_scenario::run::Run;
+use faultline_sim::fault::Fault;
+use faultline_sim::schedule::Scheduled;
+use faultline_sim::trace::{EventIndex, Loss, Step, StepKind};
 
 /// The run with this choice applied, replayed from its link.
 fn chosen(run: &Run, fault: &Fault) -> Run {

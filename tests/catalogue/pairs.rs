@@ -2,16 +2,17 @@
 
 use super::suggestions::{Edited, applied, edited_runs};
 use crate::catalogue::run;
-use faultline::picture::steps::pair::PairPicture;
-use faultline::scenario::outline::{Ending, Pair, Row, RowKind};
-use faultline::scenario::run::Run;
-use faultline::text::Language;
 use faultline_check::Verdict;
+use faultline_figure::pair::Pair;
+use faultline_picture::steps::pair::PairPicture;
 use faultline_scenario::edits::Edit;
+use faultline_scenario::outline::{Ending, Row, RowKind};
+use faultline_scenario::run::Run;
 use faultline_scenario::untriggered::untriggered;
 use faultline_sim::fault::Fault;
 use faultline_sim::time::Instant;
 use faultline_sim::trace::MessageIndex;
+use faultline_text::Language;
 
 fn pair(run: &Run) -> Pair<'_> {
     Pair::of(run, run.outline(), run.counterpart().unwrap())

@@ -1,13 +1,13 @@
 //! The panels that are drawn together with the messages, over the whole catalogue, at desktop and phone size.
 
 use crate::catalogue::KNOWN;
-use faultline::picture::flow::{Area, Flow, FlowLayout, Layout, Orientation};
-use faultline::picture::panel::{Drawing, Painter};
-use faultline::picture::text_metrics;
-use faultline::picture::{Axis, Scale};
-use faultline::scenario::run::Run;
-use faultline::sim::show::Panel;
-use faultline::text::Language;
+use faultline_picture::flow::{Area, Flow, FlowLayout, Layout, Orientation};
+use faultline_picture::panel::{Drawing, Painter};
+use faultline_picture::text_metrics;
+use faultline_picture::{Axis, Scale};
+use faultline_scenario::run::Run;
+use faultline_sim::show::Panel;
+use faultline_text::Language;
 use roxmltree::{Document, Node};
 
 const DESKTOP: (Orientation, (f64, f64)) = (Orientation::Right, (1_390.0, 620.0));

@@ -1,12 +1,12 @@
 //! How long scenarios take to play, and how their periodic intervals are shortened.
 
 use crate::catalogue::KNOWN;
-use faultline::picture::pace::{next_rest, px_per_second, rest_ms};
-use faultline::picture::{Axis, Repeat, Scale};
-use faultline::scenario::run::Run;
-use faultline::sim::time::{Instant, Span};
-use faultline::sim::trace::EventIndex;
-use faultline::text::Language;
+use faultline_picture::pace::{next_rest, px_per_second, rest_ms};
+use faultline_picture::{Axis, Repeat, Scale};
+use faultline_scenario::run::Run;
+use faultline_sim::time::{Instant, Span};
+use faultline_sim::trace::EventIndex;
+use faultline_text::Language;
 
 /// How long a run plays up to its decisive event, in seconds, in the language that takes longer to read.
 fn seconds(run: &Run) -> f64 {

@@ -1,12 +1,12 @@
 //! Parameter ranges include the defaults of the products that they model, and the values that operators commonly set.
 
-use faultline::protocols::CATALOGUE;
-use faultline::scenario::catalogue::Catalogue;
-use faultline::scenario::link::Link;
-use faultline::scenario::run::Run;
-use faultline::scenario::settings::non_default;
-use faultline::scenario::window::long_enough;
-use faultline::sim::trace::Ending;
+use faultline_catalogue::CATALOGUE;
+use faultline_scenario::catalogue::Catalogue;
+use faultline_scenario::link::Link;
+use faultline_scenario::run::Run;
+use faultline_scenario::settings::non_default;
+use faultline_scenario::window::long_enough;
+use faultline_sim::trace::Ending;
 
 /// A protocol with settings, and where the values come from.
 const SETTINGS: &[(&str, &str)] = &[

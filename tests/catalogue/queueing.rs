@@ -1,13 +1,13 @@
 //! The load balancer and its algorithms, checked against closed-form results from queueing theory.
 
-use faultline::protocols::balancing::load_balancer::LoadBalancer;
-use faultline::protocols::components::balancing::{Algorithm, Balancer, Fleet, Provider, Request, Settings};
-use faultline::protocols::{Protocol, Value};
-use faultline::scenario::Scenario;
-use faultline::scenario::run::Run;
-use faultline::sim::random::{Distribution, draw};
-use faultline::sim::time::Span;
-use faultline::sim::trace::StepKind;
+use faultline_balancing::load_balancer::LoadBalancer;
+use faultline_components::balancing::{Algorithm, Balancer, Fleet, Provider, Request, Settings};
+use faultline_protocol::{Protocol, Value};
+use faultline_scenario::Scenario;
+use faultline_scenario::run::Run;
+use faultline_sim::random::{Distribution, draw};
+use faultline_sim::time::Span;
+use faultline_sim::trace::StepKind;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BinaryHeap, VecDeque};
 

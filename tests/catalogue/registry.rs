@@ -1,15 +1,16 @@
 //! The checks that need the whole catalogue. Those of single protocols run in their family's crate.
 
 use crate::catalogue::KNOWN;
-use faultline::protocols::entry::SuggestedChange;
-use faultline::protocols::{CATALOGUE, ParameterKind, Value};
-use faultline::scenario::catalogue::Catalogue;
-use faultline::scenario::link::Link;
-use faultline::scenario::run::Run;
-use faultline::sim::trace::StepKind;
-use faultline::text::Text;
+use faultline_catalogue::CATALOGUE;
+use faultline_protocol::entry::SuggestedChange;
+use faultline_protocol::{ParameterKind, Value};
+use faultline_scenario::catalogue::Catalogue;
+use faultline_scenario::link::Link;
+use faultline_scenario::run::Run;
+use faultline_sim::trace::StepKind;
 use faultline_testkit::is_blessing;
 use faultline_testkit::registry::{declarations, golden, timing};
+use faultline_text::Text;
 use std::collections::BTreeMap;
 use std::fs;
 

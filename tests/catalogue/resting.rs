@@ -1,7 +1,7 @@
 //! The event on which a run opens.
 
 use crate::catalogue::run;
-use faultline::sim::trace::StepKind;
+use faultline_sim::trace::StepKind;
 
 #[track_caller]
 fn assert_rests_on(link: &str, words: &str) {

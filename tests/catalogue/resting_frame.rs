@@ -1,15 +1,15 @@
 //! The resting frame of a failed run has its faults and its violation in one picture, and an embed is tall enough for it.
 
 use crate::catalogue::KNOWN;
-use faultline::picture::flow::marks::Shape;
-use faultline::picture::flow::recap::Recap;
-use faultline::picture::flow::{Flow, FlowLayout, Layout, Orientation};
-use faultline::picture::panel::Kind;
-use faultline::picture::{Axis, Scale};
-use faultline::scenario::link::Link;
-use faultline::scenario::run::Run;
-use faultline::sim::trace::MessageIndex;
-use faultline::text::Language;
+use faultline_picture::flow::marks::Shape;
+use faultline_picture::flow::recap::Recap;
+use faultline_picture::flow::{Flow, FlowLayout, Layout, Orientation};
+use faultline_picture::panel::Kind;
+use faultline_picture::{Axis, Scale};
+use faultline_scenario::link::Link;
+use faultline_scenario::run::Run;
+use faultline_sim::trace::MessageIndex;
+use faultline_text::Language;
 use std::sync::LazyLock;
 
 type Screen = (Orientation, f64, f64);

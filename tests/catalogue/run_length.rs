@@ -1,11 +1,11 @@
 //! How far the runs of the commit protocols are extended.
 
 use crate::catalogue::{KNOWN, scenario};
-use faultline::check::Verdict;
-use faultline::scenario::run::Run;
-use faultline::scenario::side_by_side::carry;
-use faultline::scenario::window::{long_enough, outlook};
-use faultline::sim::time::Span;
+use faultline_check::Verdict;
+use faultline_scenario::run::Run;
+use faultline_scenario::side_by_side::carry;
+use faultline_scenario::window::{long_enough, outlook};
+use faultline_sim::time::Span;
 
 fn verdict(run: &Run, property: &str) -> Verdict {
     run.verdicts.iter().find(|result| result.property.id == property).expect("a property").verdict.clone()

@@ -3,10 +3,10 @@
 //! It compares the limits of all 128 designs with capacity ÷ demand, offered with admitted load below saturation,
 //! latency with M/M/c, and the first timeout with the backlog (λ − μ)·t.
 
-use faultline::protocols::CATALOGUE;
-use faultline::scenario::catalogue::Catalogue;
-use faultline::shop::*;
-use faultline::sim::time::Span;
+use faultline_catalogue::CATALOGUE;
+use faultline_scenario::catalogue::Catalogue;
+use faultline_shop::*;
+use faultline_sim::time::Span;
 
 fn design(query: &str) -> Design {
     Design::read(&format!("{PATH}?{query}")).unwrap_or_else(|bad| panic!("{query}: {}", bad.sentence()))

@@ -1,19 +1,19 @@
 //! Side-by-side comparison: mapping faults between protocols, finding the first difference, and metrics that match the
 //! papers.
 
-use faultline::check::{Extent, Measure};
-use faultline::protocols::CATALOGUE;
-use faultline::scenario::Scenario;
-use faultline::scenario::catalogue::Catalogue;
-use faultline::scenario::link::Link;
-use faultline::scenario::run::Run;
-use faultline::scenario::side_by_side::{carry, first_difference};
-use faultline::sim::fault::{Fault, InjectionPoint};
-use faultline::sim::name::{Anchor, MessageName};
-use faultline::sim::time::Span;
-use faultline::sim::topology::Position;
-use faultline::sim::trace::{FaultIndex, NodeId, StepKind};
+use faultline_catalogue::CATALOGUE;
+use faultline_check::{Extent, Measure};
 use faultline_figure::Resolved;
+use faultline_scenario::Scenario;
+use faultline_scenario::catalogue::Catalogue;
+use faultline_scenario::link::Link;
+use faultline_scenario::run::Run;
+use faultline_scenario::side_by_side::{carry, first_difference};
+use faultline_sim::fault::{Fault, InjectionPoint};
+use faultline_sim::name::{Anchor, MessageName};
+use faultline_sim::time::Span;
+use faultline_sim::topology::Position;
+use faultline_sim::trace::{FaultIndex, NodeId, StepKind};
 
 const EVENTS_MAX: u32 = 3_000;
 

@@ -2,14 +2,14 @@
 
 use super::live::{SIZES, frame, sandboxes};
 use crate::catalogue::{KNOWN, run};
-use faultline::picture::live::{Key, Sprite, Stage};
-use faultline::scenario::live::{Grade, Observer, Outcome};
-use faultline::scenario::outline::RowKind;
-use faultline::scenario::run::Run;
-use faultline::sim::time::Span;
-use faultline::text::Language;
+use faultline_picture::live::{Key, Sprite, Stage};
+use faultline_scenario::live::{Grade, Observer, Outcome};
+use faultline_scenario::outline::RowKind;
 use faultline_scenario::ownership::Colour;
+use faultline_scenario::run::Run;
+use faultline_sim::time::Span;
 use faultline_testkit::Player;
+use faultline_text::Language;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The end of a try, on a laptop.
@@ -120,7 +120,7 @@ class Worker(Node):
 redis = Redis()
 workers = many(Worker, 2)
 ";
-    let run = Run::of(faultline::scenario::Scenario::of(faultline::scenario::program::compile(source).unwrap()));
+    let run = Run::of(faultline_scenario::Scenario::of(faultline_scenario::program::compile(source).unwrap()));
     let sprites = frame(&run, &mut Stage::of(&run, SIZES[2], Language::English), run.trace.end());
 
     let nodes: Vec<&Sprite> = sprites.iter().filter(|sprite| matches!(sprite.key, Key::Node(_))).collect();

@@ -1,20 +1,20 @@
 //! The outline of a run, and its sequence diagram.
 
 use crate::catalogue::{KNOWN, run, runs};
-use faultline::chapters::CHAPTERS;
-use faultline::export::{Export, Form};
-use faultline::picture::flow::Area;
-use faultline::picture::steps::stage::suited_to;
-use faultline::picture::steps::{Steps, Strip};
-use faultline::scenario::catalogue::Listed;
-use faultline::scenario::link::{Diagram, Link};
-use faultline::scenario::outline::{Arrow, Leg, Outline, Row, RowKind};
-use faultline::scenario::run::Run;
-use faultline::sim::fault::Fault;
-use faultline::sim::trace::{EventIndex, MessageIndex, NodeId, StepIndex, StepKind};
-use faultline::text::{Language, Text};
+use faultline_chapters::CHAPTERS;
+use faultline_export::{Export, Form};
+use faultline_picture::flow::Area;
+use faultline_picture::steps::stage::suited_to;
+use faultline_picture::steps::{Steps, Strip};
 use faultline_protocol::annotation::{Annotation, Figure, Name, Names};
 use faultline_protocol::card::BandKind;
+use faultline_scenario::catalogue::Listed;
+use faultline_scenario::link::{Diagram, Link};
+use faultline_scenario::outline::{Arrow, Leg, Outline, Row, RowKind};
+use faultline_scenario::run::Run;
+use faultline_sim::fault::Fault;
+use faultline_sim::trace::{EventIndex, MessageIndex, NodeId, StepIndex, StepKind};
+use faultline_text::{Language, Text};
 use std::sync::OnceLock;
 
 fn sentences(outline: &Outline) -> Vec<String> {

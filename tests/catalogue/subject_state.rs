@@ -1,10 +1,10 @@
 //! The state that the page shows beside the steps agrees with them.
 
 use crate::catalogue::run;
-use faultline::picture::panel::{Painter, Subject};
-use faultline::scenario::run::{Run, Scene};
-use faultline::text::Language;
+use faultline_picture::panel::{Painter, Subject};
 use faultline_protocol::card::BandKind;
+use faultline_scenario::run::{Run, Scene};
+use faultline_text::Language;
 
 fn opening_scene(run: &Run) -> Scene {
     run.scene(run.outline().resting_event(run))

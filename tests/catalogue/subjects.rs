@@ -1,9 +1,9 @@
 //! The front page's subjects cover the whole catalogue, and each question leads to a scenario that answers it.
 
 use crate::catalogue::KNOWN;
-use faultline::protocols::COMPARISONS;
-use faultline::protocols::subjects::{SCENARIO_COUNT, numbered, subject_of};
-use faultline::scenario::run::Run;
+use faultline_catalogue::COMPARISONS;
+use faultline_index::subjects::{SCENARIO_COUNT, numbered, subject_of};
+use faultline_scenario::run::Run;
 
 #[test]
 fn every_scenario_and_comparison_of_a_subject_exists() {

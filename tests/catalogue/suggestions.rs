@@ -1,18 +1,18 @@
 //! A suggestion does what its label says. Each is applied as the page applies it.
 
 use crate::catalogue::runs;
-use faultline::protocols::entry::{SuggestedChange, Suggestion};
-use faultline::scenario::catalogue::Listed;
-use faultline::scenario::run::Run;
-use faultline::scenario::untriggered::untriggered;
-use faultline::state::breaking::offers::{read, suggested_at};
-use faultline::state::breaking::purpose::{Purpose, by_effect};
-use faultline::state::edit::edit;
-use faultline::state::verdict::fails;
 use faultline_content::document::{self, Document};
 use faultline_protocol::card::BandKind;
+use faultline_protocol::entry::{SuggestedChange, Suggestion};
+use faultline_scenario::catalogue::Listed;
 use faultline_scenario::edits::Edit;
+use faultline_scenario::run::Run;
+use faultline_scenario::untriggered::untriggered;
 use faultline_sim::fault::Fault;
+use faultline_state::breaking::offers::{read, suggested_at};
+use faultline_state::breaking::purpose::{Purpose, by_effect};
+use faultline_state::edit::edit;
+use faultline_state::verdict::fails;
 use std::collections::BTreeSet;
 use std::path::Path;
 use std::{fmt, fs};
@@ -202,10 +202,10 @@ fn broken_rules(Edited { suggestion, before, after, .. }: &Edited) -> Vec<&'stat
 
 mod release {
     use super::*;
-    use faultline::state::breaking::offers::offers;
-    use faultline::state::breaking::purpose;
-    use faultline::text::{Language, Text};
+    use faultline_state::breaking::offers::offers;
+    use faultline_state::breaking::purpose;
     use faultline_state::{Action, Browser, ScenarioEdit, State, Theme, address, partial_run};
+    use faultline_text::{Language, Text};
 
     fn page(link: &str) -> State {
         address::first(link, Browser { language: Language::English, theme: Theme::Auto, still: true, framed: false })

@@ -1,15 +1,15 @@
 //! The event table over the whole catalogue: text in both languages, causes before effects, and filters that neither
 //! drop nor reorder events.
 
-use faultline::picture::table::{Cause, Causes, Filter, Sort, Table};
-use faultline::protocols::CATALOGUE;
-use faultline::protocols::annotation::{Annotation, Figure};
-use faultline::protocols::card::literal;
-use faultline::scenario::catalogue::Catalogue;
-use faultline::scenario::run::Run;
-use faultline::sim::trace::{EventIndex, NodeId};
-use faultline::text::Language;
+use faultline_catalogue::CATALOGUE;
+use faultline_picture::table::{Cause, Causes, Filter, Sort, Table};
+use faultline_protocol::annotation::{Annotation, Figure};
+use faultline_protocol::card::literal;
+use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::figure_edits::encoding::encode;
+use faultline_scenario::run::Run;
+use faultline_sim::trace::{EventIndex, NodeId};
+use faultline_text::Language;
 
 /// Longer runs are covered by the performance tests.
 const EVENTS_MAX: EventIndex = 3_000;

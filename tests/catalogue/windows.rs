@@ -4,25 +4,25 @@
 
 use super::suggestions::{edited_runs, fails_question};
 use crate::catalogue::KNOWN;
-use faultline::check::Verdict;
-use faultline::protocols::COMPARISONS;
-use faultline::protocols::comparison::{Column, Trial};
-use faultline::protocols::entry::SuggestedChange;
-use faultline::scenario::Scenario;
-use faultline::scenario::catalogue::Listed;
-use faultline::scenario::link::Link;
-use faultline::scenario::notation::Notation;
-use faultline::scenario::run::{PropertyVerdict, Run};
-use faultline::scenario::side_by_side::carry;
-use faultline::scenario::window::{left_open, told};
-use faultline::sim::driver::Limits;
-use faultline::sim::fault::Fault;
-use faultline::sim::time::{Span, TIME_MAX_MICROS};
-use faultline::sim::trace::{Ending, FaultIndex, NodeId};
-use faultline::state::breaking::purpose::{Purpose, by_effect};
-use faultline::state::headline::Headline;
-use faultline::state::variation::changed_settings;
-use faultline::state::verdict::PropertyStatus;
+use faultline_catalogue::COMPARISONS;
+use faultline_check::Verdict;
+use faultline_protocol::comparison::{Column, Trial};
+use faultline_protocol::entry::SuggestedChange;
+use faultline_scenario::Scenario;
+use faultline_scenario::catalogue::Listed;
+use faultline_scenario::link::Link;
+use faultline_scenario::notation::Notation;
+use faultline_scenario::run::{PropertyVerdict, Run};
+use faultline_scenario::side_by_side::carry;
+use faultline_scenario::window::{left_open, told};
+use faultline_sim::driver::Limits;
+use faultline_sim::fault::Fault;
+use faultline_sim::time::{Span, TIME_MAX_MICROS};
+use faultline_sim::trace::{Ending, FaultIndex, NodeId};
+use faultline_state::breaking::purpose::{Purpose, by_effect};
+use faultline_state::headline::Headline;
+use faultline_state::variation::changed_settings;
+use faultline_state::verdict::PropertyStatus;
 
 /// Longer runs are load tests, and are not extended.
 const EVENTS_MAX: u32 = 3_000;

@@ -1,7 +1,7 @@
 //! From a file to its figure: `export --search`, and the command that `explore` prints.
 
 use crate::command::streams;
-use faultline::command::{BAD_INPUT, FINE, VIOLATED};
+use faultline_cli::{BAD_INPUT, FINE, VIOLATED};
 use serde_json::Value;
 use std::fs;
 

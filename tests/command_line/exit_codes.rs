@@ -1,7 +1,7 @@
 //! An exit code means the same in every command, and nothing passes unchecked.
 
 use crate::command::{cli, streams};
-use faultline::command::{BAD_INPUT, FINE, INCOMPLETE, VIOLATED};
+use faultline_cli::{BAD_INPUT, FINE, INCOMPLETE, VIOLATED};
 use std::fs;
 
 /// It charges twice if a response is lost.

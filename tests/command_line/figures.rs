@@ -1,13 +1,13 @@
 //! A figure's edits as text: `export --figure`, and the blocks of a post.
 
 use crate::command::streams;
-use faultline::command::{BAD_INPUT, FINE};
-use faultline::protocols::CATALOGUE;
-use faultline::scenario::catalogue::Catalogue;
-use faultline::scenario::link::Link;
-use faultline::scenario::run::Run;
-use faultline::text::Language;
+use faultline_catalogue::CATALOGUE;
+use faultline_cli::{BAD_INPUT, FINE};
 use faultline_figure::edits::text;
+use faultline_scenario::catalogue::Catalogue;
+use faultline_scenario::link::Link;
+use faultline_scenario::run::Run;
+use faultline_text::Language;
 use std::fs;
 
 const RUN: &str = "1/idempotent-request-answer-lost?mistake=key-per-attempt";
@@ -80,7 +80,7 @@ fn a_character_that_no_font_has_is_a_warning_in_png_and_gif() {
         let arguments = ["export", "1/2pc-all-yes?play=-1ms", "--figure", &edits, "--as", format].map(str::to_owned);
         let mut image = Vec::new();
         let mut err = Vec::new();
-        let code = faultline::command::main(Catalogue(CATALOGUE), &arguments, &mut image, &mut err);
+        let code = faultline_cli::main(Catalogue(CATALOGUE), &arguments, &mut image, &mut err);
 
         let err = String::from_utf8(err).unwrap();
         assert!(code == FINE && !image.is_empty(), "{err}");

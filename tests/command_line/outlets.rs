@@ -1,7 +1,7 @@
 //! One link, one picture: every kind of link, in every outlet that supports it.
 
 use crate::command::streams;
-use faultline::command::FINE;
+use faultline_cli::FINE;
 use faultline_export::animated_gif::GifLayout;
 use faultline_export::{Export, Form, card, carrier};
 use faultline_figure::Resolved;
@@ -355,7 +355,7 @@ fn assert_files(case: &Case, shown: &Shown, link: &Link) {
 
     let mut png = Vec::new();
     let arguments = ["export", &link.to_string(), "--as", "png", "--include-code"].map(str::to_owned);
-    assert_eq!(faultline::command::main(CATALOGUE, &arguments, &mut png, &mut Vec::new()), FINE);
+    assert_eq!(faultline_cli::main(CATALOGUE, &arguments, &mut png, &mut Vec::new()), FINE);
     let carried = carrier::read(&png, CATALOGUE).unwrap();
     assert_eq!(Shown::of(&resolved::of(&page(&carried.to_string()))), *shown, "{kind}: the link in a PNG");
 }

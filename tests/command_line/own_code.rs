@@ -1,9 +1,9 @@
 //! An exported file has its author's program or SQL only if they ask for that.
 
-use faultline::command;
-use faultline::export::carrier;
-use faultline::protocols::CATALOGUE;
-use faultline::scenario::catalogue::Catalogue;
+use faultline_catalogue::CATALOGUE;
+use faultline_cli as command;
+use faultline_export::carrier;
+use faultline_scenario::catalogue::Catalogue;
 use std::fs;
 
 const COMMENT: &str = "Dana knows the password";

@@ -3,8 +3,8 @@
 //! Source: `zookeeper.jute` and `ClientCnxn` of ZooKeeper 3.8.
 
 use super::process::Server;
-use faultline::protocols::components::Word;
-use faultline::protocols::locks::components::zookeeper::{Event, EventKind, Request, Response, SessionId, Stat, Zxid};
+use faultline_components::Word;
+use faultline_locks::components::zookeeper::{Event, EventKind, Request, Response, SessionId, Stat, Zxid};
 use std::io::{self, Read, Write};
 use std::net::TcpStream;
 use std::thread::sleep;

@@ -2,12 +2,11 @@
 
 use super::process::{Server, installed};
 use super::sequence::{Choices, Clock, assert_most_finished};
-use faultline::protocols::components::Word;
-use faultline::protocols::components::memcached::meta::{self, Lease};
-use faultline::protocols::components::memcached::{
-    Command, Memcached, RELATIVE_SECONDS_MAX, RUN_START_UNIX_SECONDS, Reply,
-};
-use faultline::sim::clock::{LocalTime, WallTime};
+use faultline_components::Word;
+use faultline_components::memcached::meta;
+use faultline_components::memcached::meta::Lease;
+use faultline_components::memcached::{Command, Memcached, RELATIVE_SECONDS_MAX, RUN_START_UNIX_SECONDS, Reply};
+use faultline_sim::clock::{LocalTime, WallTime};
 use std::collections::BTreeMap;
 use std::io::{BufRead, BufReader, Write};
 use std::net::TcpStream;

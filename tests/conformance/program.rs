@@ -1,10 +1,10 @@
 //! Runs a generated program, whose property `conforms` compares a component of the language with a real server.
 
-use faultline::check::Verdict;
-use faultline::scenario::Scenario;
-use faultline::scenario::notation::Notation;
-use faultline::scenario::program::compile;
-use faultline::scenario::run::Run;
+use faultline_check::Verdict;
+use faultline_scenario::Scenario;
+use faultline_scenario::notation::Notation;
+use faultline_scenario::program::compile;
+use faultline_scenario::run::Run;
 
 /// The verdict that fails under these faults, if any, followed by the program.
 pub fn failure(source: &str, faults: &[String]) -> Option<String> {

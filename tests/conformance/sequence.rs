@@ -1,6 +1,6 @@
 //! Helpers for random command sequences: seeded choices, and a clock that avoids expiry boundaries.
 
-use faultline::sim::random::draw;
+use faultline_sim::random::draw;
 use std::thread::sleep;
 use std::time::{Duration, Instant};
 

@@ -3,17 +3,17 @@
 use super::jute::{Exchange, Session};
 use super::process::{Folder, Server, installed, skip};
 use super::sequence::Choices;
-use faultline::protocols::components::Word;
-use faultline::protocols::locks::components::zookeeper::message::{FromClient, Message, ToClient};
-use faultline::protocols::locks::components::zookeeper::server::{Server as Role, Setup};
-use faultline::protocols::locks::components::zookeeper::{
+use faultline_components::Word;
+use faultline_locks::components::zookeeper::message::{FromClient, Message, ToClient};
+use faultline_locks::components::zookeeper::server::{Server as Role, Setup};
+use faultline_locks::components::zookeeper::{
     CreateMode, Error, Event, Request, Response, SessionId, Stat, TICK, Zxid,
 };
-use faultline::sim::clock::{LocalTime, WallTime};
-use faultline::sim::node::{Node, process};
-use faultline::sim::role::{Effect, Now};
-use faultline::sim::time::Span;
-use faultline::sim::trace::NodeId;
+use faultline_sim::clock::{LocalTime, WallTime};
+use faultline_sim::node::{Node, process};
+use faultline_sim::role::{Effect, Now};
+use faultline_sim::time::Span;
+use faultline_sim::trace::NodeId;
 use std::collections::{BTreeMap, VecDeque};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;

@@ -5,13 +5,13 @@
 
 use crate::engine::random::protocol;
 use crate::wild::{LIMITS, any_fault, any_picks, any_scenario, cases, with_faults};
-use faultline::scenario::Scenario;
-use faultline::scenario::notation::Notation;
-use faultline::scenario::run::Run;
-use faultline::sim::fault::Fault;
-use faultline::sim::name::{LocalName, MessageName};
-use faultline::sim::time::Instant;
-use faultline::sim::trace::{Ending, FaultIndex, Message, NodeId, Step, StepKind, Trace};
+use faultline_scenario::Scenario;
+use faultline_scenario::notation::Notation;
+use faultline_scenario::run::Run;
+use faultline_sim::fault::Fault;
+use faultline_sim::name::{LocalName, MessageName};
+use faultline_sim::time::Instant;
+use faultline_sim::trace::{Ending, FaultIndex, Message, NodeId, Step, StepKind, Trace};
 use proptest::prelude::*;
 
 /// Later than any instant of a run.

@@ -1,8 +1,8 @@
 //! Clocks: the wall clock can jump, the monotonic clock can drift, and neither stops during a pause.
 
 use crate::puppet::{A, B, Do::*, On::*, at, stage};
-use faultline::sim::fault::Fault;
-use faultline::sim::time::Span;
+use faultline_sim::fault::Fault;
+use faultline_sim::time::Span;
 use proptest::prelude::*;
 
 fn ticking() -> Vec<(crate::puppet::On, Vec<crate::puppet::Do>)> {

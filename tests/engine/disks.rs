@@ -1,10 +1,10 @@
 //! A stalled disk completes no fsync while its node keeps running.
 
-use faultline::protocols::CATALOGUE;
-use faultline::scenario::catalogue::Catalogue;
-use faultline::scenario::link::Link;
-use faultline::scenario::run::Run;
-use faultline::sim::trace::StepKind;
+use faultline_catalogue::CATALOGUE;
+use faultline_scenario::catalogue::Catalogue;
+use faultline_scenario::link::Link;
+use faultline_scenario::run::Run;
+use faultline_sim::trace::StepKind;
 
 fn run(link: &str) -> Run {
     Run::of(Link::read(link, Catalogue(CATALOGUE)).unwrap_or_else(|bad| panic!("{}", bad.sentence())).scenario)

@@ -1,10 +1,10 @@
 //! Handlers and effects: a fault can be injected between any two effects.
 
 use crate::puppet::{A, B, C, Do::*, On::*, after_send, at, before_send, first, own, stage};
-use faultline::sim::fault::{Fault, InjectionPoint};
-use faultline::sim::name::Anchor;
-use faultline::sim::time::Span;
-use faultline::sim::trace::{Ending, StepKind};
+use faultline_sim::fault::{Fault, InjectionPoint};
+use faultline_sim::name::Anchor;
+use faultline_sim::time::Span;
+use faultline_sim::trace::{Ending, StepKind};
 
 #[test]
 fn a_crash_falls_between_any_two_effects() {
@@ -274,7 +274,7 @@ fn a_fault_whose_target_never_occurs_did_not_apply() {
         Fault::Intervention { node: A, place: at(5), key: "poke", arguments: vec![] },
         Fault::Crash { node: A, place: InjectionPoint::Before(Anchor::Fires(own(A, "never"))) },
         // No message has ordinal 2.
-        Fault::Drop { message: faultline::sim::name::MessageName { ordinal: 2, ..first(A, "one", B) } },
+        Fault::Drop { message: faultline_sim::name::MessageName { ordinal: 2, ..first(A, "one", B) } },
     ];
     let script = [vec![(Start, vec![Send(B, "one"), Tell(B, "told")])], vec![]];
     let plain = stage(&script).run();

@@ -1,10 +1,10 @@
 //! The network: datagrams, connections, partitions and slow links.
 
 use crate::puppet::{A, B, C, Do::*, On::*, Script, Stage, at, first, instant, stage};
-use faultline::sim::fault::Fault;
-use faultline::sim::name::MessageName;
-use faultline::sim::time::Span;
-use faultline::sim::trace::NodeId;
+use faultline_sim::fault::Fault;
+use faultline_sim::name::MessageName;
+use faultline_sim::time::Span;
+use faultline_sim::trace::NodeId;
 use proptest::prelude::*;
 
 fn cut(groups: &[&[NodeId]], from: u64, lasting: Option<u64>) -> Fault {
@@ -372,7 +372,7 @@ proptest! {
             let mut sent: Vec<u32> = Vec::new();
             let mut last = None;
             for step in &played.trace.steps {
-                use faultline::sim::trace::StepKind::*;
+                use faultline_sim::trace::StepKind::*;
                 match step.kind {
                     Send(index) if step.node == from => sent.push(index),
                     // A restart or a disconnect starts a new incarnation. Earlier messages never arrive.

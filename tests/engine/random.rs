@@ -2,8 +2,9 @@
 
 use crate::lease::Lease;
 use crate::wild::{LIMITS, Picks, any_picks, any_scenario, cases, with_faults};
-use faultline::protocols::{CATALOGUE, Protocol};
-use faultline::scenario::run::Run;
+use faultline_catalogue::CATALOGUE;
+use faultline_protocol::Protocol;
+use faultline_scenario::run::Run;
 use proptest::prelude::*;
 
 /// The catalogue's protocols and the lease test protocol.

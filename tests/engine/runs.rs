@@ -2,14 +2,14 @@
 
 use crate::lease::Lease;
 use crate::puppet::{A, B, Do::*, On::*, stage};
-use faultline::protocols::Protocol;
-use faultline::scenario::Scenario;
-use faultline::scenario::catalogue::Catalogue;
-use faultline::scenario::notation::Notation;
-use faultline::scenario::run::Run;
-use faultline::sim::driver::Limits;
-use faultline::sim::time::{Instant, Span};
-use faultline::sim::trace::{Ending, Step};
+use faultline_protocol::Protocol;
+use faultline_scenario::Scenario;
+use faultline_scenario::catalogue::Catalogue;
+use faultline_scenario::notation::Notation;
+use faultline_scenario::run::Run;
+use faultline_sim::driver::Limits;
+use faultline_sim::time::{Instant, Span};
+use faultline_sim::trace::{Ending, Step};
 
 pub static CATALOGUE: Catalogue = Catalogue(&[&Lease]);
 
@@ -39,7 +39,7 @@ fn every_lease_scenario_has_its_expected_verdicts() {
                 "{}: {} {verdict:?}\n{}",
                 listed.entry.id,
                 expectation.property,
-                faultline::scenario::transcript::transcript(&run, Some(listed.entry))
+                faultline_scenario::transcript::transcript(&run, Some(listed.entry))
             );
         }
         for (index, fault) in run.scenario.faults.iter().enumerate() {

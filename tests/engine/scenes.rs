@@ -2,15 +2,15 @@
 
 use crate::engine::runs::scenario;
 use crate::lease::Lease;
-use faultline::protocols::Protocol;
-use faultline::scenario::Scenario;
-use faultline::scenario::run::Run;
-use faultline::sim::clock::Clock;
-use faultline::sim::driver::{Driver, Limits};
-use faultline::sim::recorder::{Recording, Status};
-use faultline::sim::show::{Condition, NodeStatus};
-use faultline::sim::time::{Instant, Span};
-use faultline::sim::trace::{NodeId, Step, StepKind, StretchKind};
+use faultline_protocol::Protocol;
+use faultline_scenario::Scenario;
+use faultline_scenario::run::Run;
+use faultline_sim::clock::Clock;
+use faultline_sim::driver::{Driver, Limits};
+use faultline_sim::recorder::{Recording, Status};
+use faultline_sim::show::{Condition, NodeStatus};
+use faultline_sim::time::{Instant, Span};
+use faultline_sim::trace::{NodeId, Step, StepKind, StretchKind};
 
 /// A node's state as observed during the run.
 type Seen = (Option<NodeStatus>, Status, Vec<Condition>, Clock);
@@ -81,7 +81,7 @@ fn replayed_scenes_match_the_original_run() {
         let run = Run::of(scenario);
         assert_eq!(noted.len(), run.len() as usize);
         events += noted.len();
-        let agrees = |scene: faultline::scenario::run::Scene, how: &str| {
+        let agrees = |scene: faultline_scenario::run::Scene, how: &str| {
             let found: Vec<Seen> = scene.nodes.into_iter().map(|n| (n.face, n.status, n.conditions, n.clock)).collect();
             assert_eq!(found, noted[scene.event as usize], "{how} {} at {}", scene.event, scene.at);
         };

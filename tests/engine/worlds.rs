@@ -3,14 +3,14 @@
 use crate::engine::runs::scenario;
 use crate::lease::Lease;
 use crate::puppet::{A, B, C, Do::*, Memory, On::*, Script, Stage, at, first, instant, stage};
-use faultline::scenario::Scenario;
-use faultline::sim::driver::{Driver, Limits};
-use faultline::sim::fault::Fault;
-use faultline::sim::recorder::{Silent, Status};
-use faultline::sim::rules::Closure;
-use faultline::sim::time::{Instant, Span};
-use faultline::sim::trace::{NodeId, StepKind};
-use faultline::sim::world::{Action, World};
+use faultline_scenario::Scenario;
+use faultline_sim::driver::{Driver, Limits};
+use faultline_sim::fault::Fault;
+use faultline_sim::recorder::{Silent, Status};
+use faultline_sim::rules::Closure;
+use faultline_sim::time::{Instant, Span};
+use faultline_sim::trace::{NodeId, StepKind};
+use faultline_sim::world::{Action, World};
 use proptest::prelude::*;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -237,8 +237,8 @@ fn a_disabled_action_is_a_no_op() {
 #[derive(Default)]
 struct Counter(u32);
 
-impl faultline::sim::recorder::Recorder for Counter {
-    fn step(&mut self, _step: faultline::sim::trace::Step, _nodes: &[std::sync::Arc<dyn faultline::sim::node::Node>]) {
+impl faultline_sim::recorder::Recorder for Counter {
+    fn step(&mut self, _step: faultline_sim::trace::Step, _nodes: &[std::sync::Arc<dyn faultline_sim::node::Node>]) {
         self.0 += 1;
     }
 }
@@ -302,6 +302,6 @@ fn a_run_resumed_from_a_snapshot_has_the_same_digest() {
 
 #[test]
 fn steps_are_small() {
-    assert!(std::mem::size_of::<faultline::sim::trace::Step>() <= 64);
+    assert!(std::mem::size_of::<faultline_sim::trace::Step>() <= 64);
     assert!(std::mem::size_of::<StepKind>() <= 16);
 }

@@ -2,10 +2,10 @@
 
 use super::*;
 use crate::command::streams;
-use faultline::check::model::{Model, Predicate, StateProperty};
-use faultline::check::search::Identity;
-use faultline::check::state_space::{Act, Allowance, Transition, WorldState};
-use faultline::command::{BAD_INPUT, FINE, INCOMPLETE, VIOLATED};
+use faultline_check::model::{Model, Predicate, StateProperty};
+use faultline_check::search::Identity;
+use faultline_check::state_space::{Act, Allowance, Transition, WorldState};
+use faultline_cli::{BAD_INPUT, FINE, INCOMPLETE, VIOLATED};
 use serde_json::Value;
 
 /// A model in which one of the named nodes may crash, once.

@@ -2,7 +2,7 @@
 //! runs are covered by the fault search tests.
 
 use super::*;
-use faultline::check::state_space::Allowance;
+use faultline_check::state_space::Allowance;
 
 const ONE_DUPLICATE: &[(FaultKind, u8)] = &[(FaultKind::Duplicate, 1)];
 const ONE_DROP: &[(FaultKind, u8)] = &[(FaultKind::Drop, 1)];

@@ -1,9 +1,9 @@
 //! Sharing components and memoising transitions changes no transition, state or verdict.
 
 use super::*;
-use faultline::check::model::Model;
-use faultline::check::state_space::WorldState;
-use faultline::sim::fingerprint::mix;
+use faultline_check::model::Model;
+use faultline_check::state_space::WorldState;
+use faultline_sim::fingerprint::mix;
 
 const FAULTS: [FaultKind; 8] = [
     FaultKind::Crash,

@@ -9,15 +9,15 @@ mod reference_models;
 mod symmetry;
 mod timers;
 
-use faultline::check::PropertyKind;
-use faultline::check::search::{End, Options, Outcome, Report, Search};
-use faultline::check::state_space::{Budget, StateSpace, TimerRule};
-use faultline::protocols::CATALOGUE;
-use faultline::scenario::Scenario;
-use faultline::scenario::catalogue::Catalogue;
-use faultline::scenario::link::Link;
-use faultline::search::model_check;
-use faultline::sim::fault_kind::FaultKind;
+use faultline_catalogue::CATALOGUE;
+use faultline_check::PropertyKind;
+use faultline_check::search::{End, Options, Outcome, Report, Search};
+use faultline_check::state_space::{Budget, StateSpace, TimerRule};
+use faultline_scenario::Scenario;
+use faultline_scenario::catalogue::Catalogue;
+use faultline_scenario::link::Link;
+use faultline_search::model_check;
+use faultline_sim::fault_kind::FaultKind;
 
 const NO_FAULTS: &[(FaultKind, u8)] = &[];
 

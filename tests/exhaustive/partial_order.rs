@@ -1,7 +1,7 @@
 //! Partial-order reduction preserves verdicts, state counts, depth and counterexamples.
 
 use super::*;
-use faultline::check::search::Report;
+use faultline_check::search::Report;
 
 /// The reports without and with reduction. A state limit stops both at the same state.
 fn both(

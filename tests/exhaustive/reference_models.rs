@@ -1,7 +1,7 @@
 //! The largest published state count. `crates/models` tests the others.
 
-use faultline::check::search::{End, Options, Outcome};
-use faultline::models::ReferenceModel;
+use faultline_check::search::{End, Options, Outcome};
+use faultline_models::ReferenceModel;
 
 #[test]
 fn multi_paxos_counts_as_published_and_commits_two_commands() {

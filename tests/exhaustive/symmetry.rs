@@ -1,8 +1,8 @@
 //! Symmetry reduction keeps verdicts and the lengths of counterexamples, and merges only states that behave alike.
 
 use super::*;
-use faultline::check::model::Model;
-use faultline::check::state_space::{Asymmetry, WorldState};
+use faultline_check::model::Model;
+use faultline_check::state_space::{Asymmetry, WorldState};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 const LOSSY: &[(FaultKind, u8)] = &[(FaultKind::Drop, 1), (FaultKind::Duplicate, 1)];

@@ -1,11 +1,11 @@
 //! The `any` timer rule covers every run of the `patient` rule, or is refused.
 
 use super::*;
-use faultline::check::model::Model;
-use faultline::check::state_space::WorldState;
-use faultline::command;
-use faultline::search::model_check::timer_conflict;
-use faultline::sim::random::draw;
+use faultline_check::model::Model;
+use faultline_check::state_space::WorldState;
+use faultline_cli as command;
+use faultline_search::model_check::timer_conflict;
+use faultline_sim::random::draw;
 
 const FAULTS: &[(FaultKind, u8)] = &[(FaultKind::Crash, 1), (FaultKind::Restart, 1), (FaultKind::Drop, 1)];
 const STEPS_MAX: u64 = 60;

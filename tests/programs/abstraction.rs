@@ -4,15 +4,16 @@ use super::*;
 use crate::programs::broken::{Broken, TUNING};
 use crate::programs::soundness::{generated, generated_ordered};
 use crate::programs::transactional;
-use faultline::check::PropertyKind;
-use faultline::scenario::Scenario;
-use faultline::scenario::assumed::{self, Assumed, in_force};
-use faultline::scenario::assumptions::free_actions;
-use faultline::sim::driver::{Driver, Limits};
-use faultline::sim::time::{Instant, Span};
 use faultline_abstraction::{Budget, Design, Meter, Proof, Prover, Reduction};
+use faultline_check::PropertyKind;
 use faultline_lang::{Call, ID_MARK, ID_RANKS, Identity, Snapshot, System};
 use faultline_program::ProgramNode;
+use faultline_scenario::Scenario;
+use faultline_scenario::assumed;
+use faultline_scenario::assumed::{Assumed, in_force};
+use faultline_scenario::assumptions::free_actions;
+use faultline_sim::driver::{Driver, Limits};
+use faultline_sim::time::{Instant, Span};
 use std::collections::BTreeSet;
 
 /// The fields that invariants read, without the values of timestamps and unique IDs.

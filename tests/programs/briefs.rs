@@ -3,7 +3,7 @@
 use super::*;
 use crate::command::cli;
 use crate::programs::folder::Folder;
-use faultline::search::brief::NextStep;
+use faultline_search::brief::NextStep;
 
 const STEPS: &str = "30000";
 const LINES_MAX: usize = 5;

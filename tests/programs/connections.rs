@@ -151,7 +151,7 @@ def failed_booking_holds_no_seat():
 
     let link = link_of(source, "");
     let topology = link.scenario.protocol.topology(&link.scenario.values);
-    let pauses = faultline::search::fault_injection::Budget::read("pause", Some(1), link.scenario.protocol, &topology);
+    let pauses = faultline_search::fault_injection::Budget::read("pause", Some(1), link.scenario.protocol, &topology);
     let request = Request { steps_max: STEPS, ..Request::of(&link) };
     let options = Options { faults: Some(pauses.expect("a budget")), ..Options::of(&request) };
     let mut search = Search::with(&request, options, KNOWN).expect("a search");

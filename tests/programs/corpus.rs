@@ -2,10 +2,10 @@
 
 use super::*;
 use crate::programs::broken::{Broken, TUNING};
-use faultline::scenario::assumed::in_force;
-use faultline::scenario::assumptions::breach;
-use faultline::search::default_search::STEPS_DEFAULT;
-use faultline::sim::fault::Fault;
+use faultline_scenario::assumed::in_force;
+use faultline_scenario::assumptions::breach;
+use faultline_search::default_search::STEPS_DEFAULT;
+use faultline_sim::fault::Fault;
 
 #[test]
 fn every_witness_is_inside_the_assumptions_and_violates_only_the_broken_design() {

@@ -3,7 +3,7 @@
 use super::*;
 use crate::command::cli;
 use crate::programs::folder::Folder;
-use faultline::command::{BAD_INPUT, FINE, VIOLATED};
+use faultline_cli::{BAD_INPUT, FINE, VIOLATED};
 use serde_json::Value;
 
 fn part(name: &str) -> String {
@@ -15,7 +15,7 @@ fn every_exercise_names_a_chapter() {
     let listed: Vec<Value> = serde_json::from_str(&cli(&["exercises", "--json"]).1).unwrap();
     assert_eq!(listed.len(), 30);
     for exercise in listed {
-        assert!(faultline::chapters::CHAPTERS.iter().any(|chapter| exercise["chapter"] == chapter.id), "{exercise}");
+        assert!(faultline_chapters::CHAPTERS.iter().any(|chapter| exercise["chapter"] == chapter.id), "{exercise}");
     }
 }
 

@@ -1,7 +1,7 @@
 //! Searches at each engine and isolation level, and runs as SQL.
 
 use super::*;
-use faultline::export::{Export, Form};
+use faultline_export::{Export, Form};
 
 const PAIRS: [&str; 7] = [
     "engine=postgresql&isolation=read-committed",

@@ -2,7 +2,7 @@
 
 use crate::command::streams;
 use crate::programs::folder::Folder;
-use faultline::command::{BAD_INPUT, FINE, INCOMPLETE, VIOLATED};
+use faultline_cli::{BAD_INPUT, FINE, INCOMPLETE, VIOLATED};
 use serde_json::Value;
 use std::fs;
 

@@ -1,7 +1,7 @@
 //! `assume(duplicates=False)`.
 
 use super::*;
-use faultline::search::brief::NextStep;
+use faultline_search::brief::NextStep;
 
 const STEPS: u64 = 100_000;
 const AT_MOST_ONCE: &str = "\nassume(duplicates=False)\n";

@@ -1,10 +1,10 @@
 //! The playground's examples: their verdicts under the default search, with and without their fixes.
 
 use super::{KNOWN, link_of, rewritten, run_of, source_of, violated};
-use faultline::scenario::program::EXAMPLES;
-use faultline::search::Search as _;
-use faultline::search::default_search::{Request, Search};
+use faultline_scenario::program::EXAMPLES;
+use faultline_search::Search as _;
 use faultline_search::default_search::DefaultSearchReport;
+use faultline_search::default_search::{Request, Search};
 
 /// An example's file, the property that faults violate, and the switch that fixes it.
 type Bug = (&'static str, &'static str, &'static str);

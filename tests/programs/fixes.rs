@@ -2,8 +2,8 @@
 
 use super::abstraction::proved;
 use super::*;
-use faultline::check::PropertyKind;
-use faultline::search::brief::NextStep;
+use faultline_check::PropertyKind;
+use faultline_search::brief::NextStep;
 
 const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/programs/fixes");
 

@@ -47,14 +47,15 @@ mod views;
 mod warnings;
 mod witnesses;
 
-use faultline::protocols::CATALOGUE;
-use faultline::scenario::catalogue::Catalogue;
-use faultline::scenario::link::Link;
-use faultline::scenario::program::{self, EXAMPLES};
-use faultline::scenario::run::Run;
-use faultline::search::default_search::{Options, Request, Search};
-use faultline::search::{Search as _, Verdict, Verdicts};
+use faultline_catalogue::CATALOGUE;
+use faultline_scenario::catalogue::Catalogue;
+use faultline_scenario::link::Link;
+use faultline_scenario::program;
+use faultline_scenario::program::EXAMPLES;
+use faultline_scenario::run::Run;
 use faultline_search::default_search::DefaultSearchReport;
+use faultline_search::default_search::{Options, Request, Search};
+use faultline_search::{Search as _, Verdict, Verdicts};
 
 const KNOWN: Catalogue = Catalogue(CATALOGUE);
 

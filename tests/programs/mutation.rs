@@ -1,7 +1,7 @@
 //! Mutation testing, and the thresholds of counterexamples.
 
 use super::*;
-use faultline::search::mutation::{Mutation, MutationReport};
+use faultline_search::mutation::{Mutation, MutationReport};
 
 fn mutated(source: &str, query: &str) -> MutationReport {
     let mut mutation =
@@ -62,14 +62,14 @@ def is_patient():
 ";
     let request = Request::of(&link_of(source, ""));
     let scenario = link_of(source, "").scenario;
-    let budget = faultline::search::fault_injection::Budget::read(
+    let budget = faultline_search::fault_injection::Budget::read(
         "delay=1",
         None,
         scenario.protocol,
         &scenario.protocol.topology(&scenario.values),
     );
-    let options = faultline::search::default_search::Options::of(&request);
-    let options = faultline::search::default_search::Options { faults: budget.ok(), ..options };
+    let options = faultline_search::default_search::Options::of(&request);
+    let options = faultline_search::default_search::Options { faults: budget.ok(), ..options };
     let verdicts = Search::with(&request, options, KNOWN).unwrap().run();
     assert_counterexamples_replay(&verdicts);
     assert_eq!(verdicts.rows[0].threshold.as_ref().map(|it| &*it.en), Some("Threshold: any delay over 2 s."));

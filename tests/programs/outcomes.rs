@@ -2,8 +2,8 @@
 //! of a generated program that a timed run reaches.
 
 use super::*;
-use faultline::search::default_search::Options;
-use faultline::sim::fingerprint::mix;
+use faultline_search::default_search::Options;
+use faultline_sim::fingerprint::mix;
 use std::ops::Range;
 
 /// Chooses among the variants of a program.

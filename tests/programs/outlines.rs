@@ -1,7 +1,7 @@
 //! The steps of a user's program.
 
 use crate::programs::run_of;
-use faultline::sim::show::Panel;
+use faultline_sim::show::Panel;
 
 const REFUNDS: &str = "
 class Shop(Node):

@@ -1,9 +1,9 @@
 //! What the picture of a program shows: concurrent calls, changes in dicts, log cells and the sides of a partition.
 
 use super::*;
-use faultline::picture::flow::{Flow, FlowLayout, Layout, Orientation, Shape};
-use faultline::picture::{Axis, Scale};
-use faultline::text::Language;
+use faultline_picture::flow::{Flow, FlowLayout, Layout, Orientation, Shape};
+use faultline_picture::{Axis, Scale};
+use faultline_text::Language;
 
 type Screen = (Orientation, (f64, f64));
 pub const DESKTOP: Screen = (Orientation::Right, (1_100.0, 600.0));
@@ -96,7 +96,7 @@ fn the_partition_tag_is_on_the_side_without_a_quorum() {
 fn a_folded_message_is_drawn_while_the_playhead_is_at_its_arrival() {
     let run = listed("redis-sentinel-calm");
     let is_pong =
-        |(_, arrow): &(_, &faultline::scenario::story::ArrowStory)| arrow.is_folded && arrow.label.short.en == "PONG";
+        |(_, arrow): &(_, &faultline_scenario::story::ArrowStory)| arrow.is_folded && arrow.label.short.en == "PONG";
     let (message, _) = run.trace.messages.iter().zip(&run.story().arrows).find(is_pong).unwrap();
     let picture = svg(&run, PHONE, run.trace.event_of(message.ends[0]));
     assert_eq!(texts(picture.split_once("class=\"unfolded\"").unwrap().1)[0], "PONG");

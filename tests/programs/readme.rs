@@ -3,10 +3,11 @@
 use crate::command::cli;
 use crate::programs::folder::Folder;
 use crate::programs::rewritten;
-use faultline::chapters::CHAPTERS;
-use faultline::protocols::{CATALOGUE, Family};
-use faultline::scenario::catalogue::Catalogue;
+use faultline_catalogue::CATALOGUE;
+use faultline_chapters::CHAPTERS;
 use faultline_course::{TRACKS, numbered};
+use faultline_protocol::Family;
+use faultline_scenario::catalogue::Catalogue;
 
 const READMES: [&str; 2] = [include_str!("../../README.md"), include_str!("../../README.zh-CN.md")];
 const BENCHMARKS: &str = include_str!("../../docs/internals/benchmarks.md");

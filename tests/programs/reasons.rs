@@ -1,17 +1,17 @@
 //! The reason under *Beyond its assumptions* has all that its run needs, and nothing else.
 
 use super::*;
-use faultline::check::PropertyKind;
-use faultline::scenario::Scenario;
-use faultline::scenario::assumed::in_force;
-use faultline::scenario::assumptions::{breach, free_actions};
-use faultline::search::Beyond;
-use faultline::sim::disk::{RESUME, STALL};
-use faultline::sim::fault::{Fault, InjectionPoint};
-use faultline::sim::time::{Instant, Span};
-use faultline::sim::trace::{NodeId, Stretch, StretchKind};
+use faultline_check::PropertyKind;
 use faultline_protocol::assumptions::DUPLICATES;
 use faultline_protocol::{Assumptions, Clocks};
+use faultline_scenario::Scenario;
+use faultline_scenario::assumed::in_force;
+use faultline_scenario::assumptions::{breach, free_actions};
+use faultline_search::verdicts::Beyond;
+use faultline_sim::disk::{RESUME, STALL};
+use faultline_sim::fault::{Fault, InjectionPoint};
+use faultline_sim::time::{Instant, Span};
+use faultline_sim::trace::{NodeId, Stretch, StretchKind};
 
 const STEPS: u64 = 40_000;
 

@@ -3,8 +3,9 @@
 use super::connections::{STEPS, assert_found_by_all};
 use super::*;
 use crate::command::cli;
-use faultline::search::fault_injection::{self, SearchRequest};
-use faultline::sim::fault::Fault;
+use faultline_search::fault_injection;
+use faultline_search::fault_injection::SearchRequest;
+use faultline_sim::fault::Fault;
 
 const CALLER: &str = "\
 class Client(Node):

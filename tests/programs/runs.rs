@@ -1,9 +1,9 @@
 //! Runs of programs: durability, errors, and what their pictures show.
 
 use super::*;
-use faultline::check::Verdict;
-use faultline::protocols::card::FieldValue;
-use faultline::sim::show::Panel;
+use faultline_check::Verdict;
+use faultline_protocol::card::FieldValue;
+use faultline_sim::show::Panel;
 
 const COUNTER: &str = "
 class Client(Node):

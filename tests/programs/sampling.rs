@@ -3,10 +3,11 @@
 use super::*;
 use crate::programs::broken::{Broken, TUNING};
 use crate::programs::soundness::generated;
-use faultline::scenario::Scenario;
-use faultline::scenario::assumed::{self, Assumed};
-use faultline::search::default_search::Options;
-use faultline::search::verdicts::Row;
+use faultline_scenario::Scenario;
+use faultline_scenario::assumed;
+use faultline_scenario::assumed::Assumed;
+use faultline_search::default_search::Options;
+use faultline_search::verdicts::Row;
 
 /// Not that of any scenario, so these samples differ from the default search's own.
 pub(super) const SEED: u64 = 0x5EED;

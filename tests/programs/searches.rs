@@ -1,14 +1,14 @@
 //! Searches of programs.
 
 use super::*;
-use faultline::scenario::untriggered::untriggered;
-use faultline::scenario::work::{Task, Work};
-use faultline::search::Search as _;
-use faultline::search::default_search::{Request, Search};
-use faultline::search::fault_injection::SearchRequest;
-use faultline::search::model_check::CheckRequest;
-use faultline::search::share::Share;
+use faultline_scenario::untriggered::untriggered;
+use faultline_search::Search as _;
 use faultline_search::default_search::DefaultSearchReport;
+use faultline_search::default_search::{Request, Search};
+use faultline_search::fault_injection::SearchRequest;
+use faultline_search::model_check::CheckRequest;
+use faultline_search::share::Share;
+use faultline_worker::work::{Task, Work};
 
 fn searched(source: &str) -> DefaultSearchReport {
     let request = Request { steps_max: 20_000, ..Request::of(&link_of(source, "")) };

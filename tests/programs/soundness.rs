@@ -1,10 +1,12 @@
 //! Differential, metamorphic and mutation tests: the algorithms agree with each other, on programs that nobody chose.
 
 use super::*;
-use faultline::search::default_search::Options;
-use faultline::search::fault_injection::{self, SearchRequest};
-use faultline::search::model_check::{self, CheckRequest};
-use faultline::sim::fingerprint::mix;
+use faultline_search::default_search::Options;
+use faultline_search::fault_injection;
+use faultline_search::fault_injection::SearchRequest;
+use faultline_search::model_check;
+use faultline_search::model_check::CheckRequest;
+use faultline_sim::fingerprint::mix;
 use std::ops::Range;
 
 /// A counter with a retrying client. Each safeguard is present in three of four programs.
@@ -188,7 +190,7 @@ fn harmless_rewrites_keep_many_verdicts() {
 fn no_mutant_of_a_correct_example_passes() {
     for (file, query, safeguard, replacement) in MUTANTS {
         let mutant = rewritten(source_of(file), safeguard, replacement);
-        let verdicts = verdicts_of(&mutant, query, faultline::search::default_search::STEPS_DEFAULT);
+        let verdicts = verdicts_of(&mutant, query, faultline_search::default_search::STEPS_DEFAULT);
         assert!(verdicts.has_violation(), "{file} without “{safeguard}”: {verdicts:#?}");
     }
 }

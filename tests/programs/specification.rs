@@ -1,6 +1,6 @@
 //! A program as a specification in the style of TLA+, against TLC's state count.
 
-use faultline::check::search::{Options, Outcome, Search};
+use faultline_check::search::{Options, Outcome, Search};
 use faultline_program::specification::Specification;
 
 #[test]

@@ -3,7 +3,7 @@
 use crate::command::{cli, streams};
 use crate::programs::documents::outcomes;
 use crate::programs::folder::Folder;
-use faultline::command::{BAD_INPUT, FINE, INCOMPLETE, VIOLATED};
+use faultline_cli::{BAD_INPUT, FINE, INCOMPLETE, VIOLATED};
 use serde_json::{Value, json};
 use std::fs;
 

@@ -1,6 +1,6 @@
 //! Random programs with transactions, late writes, tokens and leases, and with keys that move while a statement waits.
 
-use faultline::sim::fingerprint::mix;
+use faultline_sim::fingerprint::mix;
 
 /// Each sets `result` to one of a few values. `{db}` is the transaction, or the database itself.
 const STATEMENTS: [&str; 19] = [

@@ -2,8 +2,8 @@
 
 use super::*;
 use crate::programs::sampling::SEED;
-use faultline::search::default_search::Options;
-use faultline::sim::fingerprint::mix;
+use faultline_search::default_search::Options;
+use faultline_sim::fingerprint::mix;
 
 /// The holder works for 4 s of a 10 s lease, so a pause or a delay of 6 s lets the other worker in.
 const LEASE: &str = "

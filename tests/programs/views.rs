@@ -2,7 +2,7 @@
 
 use super::pictures::{DESKTOP, PHONE, svg, texts};
 use super::*;
-use faultline::sim::show::{Figure, Panel, View};
+use faultline_sim::show::{Figure, Panel, View};
 
 /// The view is on line 22.
 const SOURCE: &str = "

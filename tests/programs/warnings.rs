@@ -1,8 +1,8 @@
 //! Programs that check nothing do not pass, and sound ones get no warning.
 
 use super::*;
-use faultline::scenario::program::{TEMPLATE, warnings};
-use faultline::text::{HAN, Language};
+use faultline_scenario::program::{TEMPLATE, warnings};
+use faultline_text::{HAN, Language};
 
 const STEPS: u64 = 30_000;
 
@@ -89,10 +89,10 @@ fn the_examples_have_no_warning_and_run_alike_in_both_languages() {
 fn a_copy_of_a_catalogue_program_keeps_its_labels_in_its_link() {
     let cards = |run: Run| run.scene(run.len() - 1).cards;
     for protocol in CATALOGUE.iter().filter(|protocol| protocol.source().is_some()) {
-        let original = faultline::scenario::Scenario::of(*protocol);
+        let original = faultline_scenario::Scenario::of(*protocol);
         let copy = Link::of(program::copy(&original).expect("a copy")).to_string();
         let copy = Link::read(&copy, KNOWN).expect("a link").scenario;
-        let names = |cards: Vec<faultline::protocols::card::Card>| -> Vec<_> {
+        let names = |cards: Vec<faultline_protocol::card::Card>| -> Vec<_> {
             cards.into_iter().flat_map(|card| card.fields).map(|field| field.label).collect()
         };
         assert_eq!(names(cards(Run::of(copy))), names(cards(Run::of(original))), "{}", protocol.id());

@@ -1,6 +1,6 @@
 //! Rules that the compiler does not enforce, checked by reading the sources.
 
-use faultline::protocols::CATALOGUE;
+use faultline_catalogue::CATALOGUE;
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};

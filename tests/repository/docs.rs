@@ -3,12 +3,12 @@
 //! Other tests run the examples in the READMEs and in the references of links, the command line and the Rust API. They
 //! also compare the embedding tables, the content security policy and the search's known misses with the product.
 
-use faultline::command;
-use faultline::protocols::{CATALOGUE, COMPARISONS};
-use faultline::scenario::catalogue::Catalogue;
-use faultline::scenario::link::Link;
-use faultline::scenario::talk::Talk;
-use faultline::shop::Design;
+use faultline_catalogue::{CATALOGUE, COMPARISONS};
+use faultline_cli as command;
+use faultline_figure::talk::Talk;
+use faultline_scenario::catalogue::Catalogue;
+use faultline_scenario::link::Link;
+use faultline_shop::Design;
 use std::fs;
 use std::io;
 use std::path::{Path, PathBuf};

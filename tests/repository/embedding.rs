@@ -1,8 +1,7 @@
 //! Checks that `docs/guide/embedding.md` documents exactly the API that the sources implement.
 
-use faultline::protocols;
-use faultline::scenario::catalogue::Catalogue;
-use faultline::scenario::link::Link;
+use faultline_scenario::catalogue::Catalogue;
+use faultline_scenario::link::Link;
 use std::collections::BTreeSet;
 use std::fs;
 
@@ -115,7 +114,7 @@ fn documented_messages_match_the_frame() {
 fn documented_flags_are_valid_in_links() {
     for row in table("## The frame") {
         let flag = quoted(&row[0]).next().expect("a flag");
-        if let Err(bad) = Link::read(&format!("1/2pc?{flag}"), Catalogue(protocols::CATALOGUE)) {
+        if let Err(bad) = Link::read(&format!("1/2pc?{flag}"), Catalogue(faultline_catalogue::CATALOGUE)) {
             panic!("{flag}: {}", bad.sentence());
         }
     }

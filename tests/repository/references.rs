@@ -1,8 +1,9 @@
 //! Every citation is in the list of references, and every reference is cited.
 
-use faultline::protocols::CATALOGUE;
-use faultline::protocols::references::{self, Reference, spans};
-use faultline::scenario::catalogue::Catalogue;
+use faultline_catalogue::CATALOGUE;
+use faultline_index::references;
+use faultline_index::references::{Reference, spans};
+use faultline_scenario::catalogue::Catalogue;
 use std::fmt::Write;
 use std::fs;
 use std::path::PathBuf;

@@ -13,17 +13,17 @@
 //! - `raft?mistake=old-answers-counted`: five servers and 21 steps.
 
 use crate::searches::KNOWN;
-use faultline::protocols::CATALOGUE;
-use faultline::scenario::catalogue::Listed;
-use faultline::scenario::link::Link;
-use faultline::scenario::run::Run;
-use faultline::search::default_search::{Request, Search, Status};
-use faultline::search::fault_injection::{Counterexample, SearchRequest};
-use faultline::search::markdown::Review;
-use faultline::search::{Search as _, Verdict, Verdicts};
-use faultline::sim::time::{Instant, Span};
-use faultline::text::{Language, Text};
+use faultline_catalogue::CATALOGUE;
+use faultline_scenario::catalogue::Listed;
+use faultline_scenario::link::Link;
+use faultline_scenario::run::Run;
 use faultline_search::default_search::DefaultSearchReport;
+use faultline_search::default_search::{Request, Search, Status};
+use faultline_search::fault_injection::{Counterexample, SearchRequest};
+use faultline_search::markdown::Review;
+use faultline_search::{Search as _, Verdict, Verdicts};
+use faultline_sim::time::{Instant, Span};
+use faultline_text::{Language, Text};
 
 fn request(link: &str) -> Request {
     Request::of(&Link::read(link, KNOWN).unwrap_or_else(|bad| panic!("{}", bad.sentence())))
@@ -169,7 +169,7 @@ fn protocols_declare_only_properties_faults_and_timeouts_that_they_have() {
         for id in protocol.service_properties() {
             assert!(protocol.properties().iter().any(|property| property.id == *id), "{}: {id}", protocol.id());
         }
-        let values = faultline::scenario::Scenario::of(*protocol).values;
+        let values = faultline_scenario::Scenario::of(*protocol).values;
         for key in protocol.assumptions(&values, &protocol.topology(&values)).excluded {
             assert!(protocol.interventions().iter().any(|own| own.key == key), "{}: {key}", protocol.id());
         }

@@ -1,23 +1,24 @@
 //! The loop of finding, fixing and searching again, with real searches.
 
-use faultline::protocols::Value;
-use faultline::scenario::Scenario;
-use faultline::scenario::assumed::Assumed;
-use faultline::scenario::link::{Diagram, Link};
-use faultline::scenario::program::{EXAMPLES, carried, compile};
-use faultline::search::Verdict;
-use faultline::search::share::Share;
-use faultline::state::address::{self, CATALOGUE};
-use faultline::state::exploring::command::Command;
-use faultline::state::exploring::design::{own_run, without_counterexample};
-use faultline::state::exploring::fixes::FixStatus;
-use faultline::state::exploring::inquiry::{SubmittedTask, Trigger, for_worker};
-use faultline::state::program::rerun;
-use faultline::state::verdict::fails;
-use faultline::state::{Action, Browser, State, Theme};
-use faultline::text::Language;
-use faultline::worker::work::{Task, Work};
+use faultline_protocol::Value;
+use faultline_scenario::Scenario;
+use faultline_scenario::assumed::Assumed;
+use faultline_scenario::link::{Diagram, Link};
+use faultline_scenario::program::{EXAMPLES, carried, compile};
+use faultline_search::Verdict;
+use faultline_search::share::Share;
 use faultline_state::ScenarioEdit;
+use faultline_state::address;
+use faultline_state::address::CATALOGUE;
+use faultline_state::exploring::command::Command;
+use faultline_state::exploring::design::{own_run, without_counterexample};
+use faultline_state::exploring::fixes::FixStatus;
+use faultline_state::exploring::inquiry::{SubmittedTask, Trigger, for_worker};
+use faultline_state::program::rerun;
+use faultline_state::verdict::fails;
+use faultline_state::{Action, Browser, State, Theme};
+use faultline_text::Language;
+use faultline_worker::work::{Task, Work};
 
 fn page(link: &str) -> State {
     address::first(link, Browser { language: Language::English, theme: Theme::Auto, still: true, framed: false })
@@ -146,7 +147,7 @@ fn a_counterexample_is_about_its_own_property_and_has_no_idle_fault() {
     let state = search_until(page("1/leader-follower-semi-sync?view=search"), |state| state.bench.beside.is_some());
     let run = &state.bench.run;
     assert_eq!(run.asked().unwrap().property.id, "writes-kept");
-    assert_eq!(faultline::scenario::untriggered::untriggered(run).count(), 0);
+    assert_eq!(faultline_scenario::untriggered::untriggered(run).count(), 0);
 }
 
 /// Runs the requested search with a small budget, which the checks of its fixes inherit.

@@ -1,13 +1,13 @@
 //! Load tests of every scenario that has a scalable workload.
 
 use crate::searches::KNOWN;
-use faultline::check::{Extent, Unit};
-use faultline::protocols::CATALOGUE;
-use faultline::scenario::Scenario;
-use faultline::scenario::link::Link;
-use faultline::scenario::run::Run;
-use faultline::search::load_test::{LoadReport, LoadTest, REQUESTS_MAX};
-use faultline::sim::time::Instant;
+use faultline_catalogue::CATALOGUE;
+use faultline_check::{Extent, Unit};
+use faultline_scenario::Scenario;
+use faultline_scenario::link::Link;
+use faultline_scenario::run::Run;
+use faultline_search::load_test::{LoadReport, LoadTest, REQUESTS_MAX};
+use faultline_sim::time::Instant;
 
 fn scenario(id: &str) -> Scenario {
     Link::of_scenario(KNOWN.find(id).unwrap()).scenario
@@ -40,7 +40,7 @@ fn a_load_test_matches_the_played_run() {
             for (drawn, told) in drawn.series.iter().zip(&told.series) {
                 // The player goes on to the end of the instant at which the test is over.
                 let until = Instant::START + report.lasted;
-                let before = |points: &[faultline::check::chart::Point]| -> Vec<_> {
+                let before = |points: &[faultline_check::chart::Point]| -> Vec<_> {
                     points.iter().filter(|point| point.at < until).copied().collect()
                 };
                 assert_eq!(before(&drawn.points), before(&told.points), "{id}: {}", drawn.name);

@@ -14,10 +14,10 @@ mod seed_sweep;
 mod sweep;
 mod workers;
 
-use faultline::protocols::CATALOGUE;
-use faultline::scenario::Scenario;
-use faultline::scenario::catalogue::Catalogue;
-use faultline::scenario::link::Link;
+use faultline_catalogue::CATALOGUE;
+use faultline_scenario::Scenario;
+use faultline_scenario::catalogue::Catalogue;
+use faultline_scenario::link::Link;
 
 const KNOWN: Catalogue = Catalogue(CATALOGUE);
 

@@ -1,16 +1,16 @@
 //! Tests that counterexamples replay, both as timed runs and as schedules.
 
 use crate::searches::KNOWN;
-use faultline::check::search::{End, Finding, Options, Outcome};
-use faultline::check::state_space::{Budget, StateSpace, TimerRule, WorldState};
-use faultline::scenario::Scenario;
-use faultline::scenario::run::Run;
-use faultline::search::fault_injection::Found;
-use faultline::search::model_check::{
+use faultline_check::search::{End, Finding, Options, Outcome};
+use faultline_check::state_space::{Budget, StateSpace, TimerRule, WorldState};
+use faultline_scenario::Scenario;
+use faultline_scenario::run::Run;
+use faultline_search::fault_injection::Found;
+use faultline_search::model_check::{
     Bounds, CheckRequest, ModelCheckReport, OrderSearch, VerdictSummary, in_order, shown, state_space,
 };
-use faultline::sim::fault_kind::FaultKind;
-use faultline::sim::trace::Ending;
+use faultline_sim::fault_kind::FaultKind;
+use faultline_sim::trace::Ending;
 
 const SAFE: &str = "agreement";
 const LIVE: &str = "nobody-stays-in-doubt";
@@ -45,7 +45,7 @@ const CASES: [Case; 12] = [
 
 fn finding(space: &StateSpace) -> Finding<WorldState> {
     let options = Options { states_max: 400_000, ..Options::default() };
-    faultline::check::search::Search::new(space, options).run().findings.remove(0)
+    faultline_check::search::Search::new(space, options).run().findings.remove(0)
 }
 
 fn state_space_of((link, property, rule, faults): Case) -> (Scenario, StateSpace) {
@@ -137,7 +137,7 @@ fn a_sliced_search_has_the_same_coverage_and_reports_it() {
     let search_request = request("1/2pc?participants=2", "crash=1");
     let search_report = report(&search_request);
     let parameters = search_request.validate(KNOWN).unwrap_or_else(|bad| panic!("{}", bad.sentence()));
-    let report = faultline::check::search::Search::new(&parameters.state_space, parameters.options).run();
+    let report = faultline_check::search::Search::new(&parameters.state_space, parameters.options).run();
     assert_eq!(
         (search_report.states, search_report.generated, search_report.depth),
         (report.distinct, report.generated, report.depth)
@@ -147,7 +147,7 @@ fn a_sliced_search_has_the_same_coverage_and_reports_it() {
         "{:?}",
         search_report.verdicts
     );
-    let states = faultline::text::grouped(report.distinct);
+    let states = faultline_text::grouped(report.distinct);
     let nodes = parameters.scenario.protocol.topology(&parameters.scenario.values).nodes.len();
     assert_eq!(
         search_report.sentence.en,

@@ -1,10 +1,10 @@
 //! Seed sweeps of a protocol with random latencies.
 
 use crate::searches::scenario;
-use faultline::check::Verdict;
-use faultline::scenario::Scenario;
-use faultline::scenario::run::Run;
-use faultline::search::seed_sweep::{Sampling, SweepResults};
+use faultline_check::Verdict;
+use faultline_scenario::Scenario;
+use faultline_scenario::run::Run;
+use faultline_search::seed_sweep::{Sampling, SweepResults};
 
 fn results(link: &str, seeds: u32, actions: u32) -> SweepResults {
     let mut sampling = Sampling::new(scenario(link), seeds);

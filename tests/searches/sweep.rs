@@ -1,13 +1,13 @@
 //! Parameter sweeps.
 
 use crate::searches::KNOWN;
-use faultline::scenario::link::Link;
-use faultline::scenario::parsing::InputSlice;
-use faultline::scenario::run::Run;
-use faultline::search::default_search;
-use faultline::search::share::Share;
-use faultline::search::sweep::{Axis, Dimension, Grid, Outcome, Request, Sweep, VALUES_MAX};
-use faultline::sim::time::Span;
+use faultline_scenario::link::Link;
+use faultline_scenario::parsing::InputSlice;
+use faultline_scenario::run::Run;
+use faultline_search::default_search;
+use faultline_search::share::Share;
+use faultline_search::sweep::{Axis, Dimension, Grid, Outcome, Request, Sweep, VALUES_MAX};
+use faultline_sim::time::Span;
 
 fn request(link: &str, axes: &[(&str, &str)]) -> Request {
     let default = Request::of(&Link::read(link, KNOWN).unwrap_or_else(|bad| panic!("{}", bad.sentence())));

@@ -1,13 +1,13 @@
 //! A search's result is the same however many workers share it.
 
 use super::KNOWN;
-use faultline::protocols::CATALOGUE;
-use faultline::scenario::link::Link;
-use faultline::search::fault_injection::{SearchRequest, StopCondition};
-use faultline::search::share::Share;
-use faultline::sim::time::{Instant, Span};
-use faultline::worker::merge::PartialResult;
-use faultline::worker::work::{Task, TaskResult, Work};
+use faultline_catalogue::CATALOGUE;
+use faultline_scenario::link::Link;
+use faultline_search::fault_injection::{SearchRequest, StopCondition};
+use faultline_search::share::Share;
+use faultline_sim::time::{Instant, Span};
+use faultline_worker::merge::PartialResult;
+use faultline_worker::work::{Task, TaskResult, Work};
 
 /// Runs the task on this many workers, each at a different speed.
 fn answer(task: &Task, workers: u8) -> TaskResult {

@@ -2,9 +2,9 @@
 
 #![allow(dead_code, reason = "each test program uses only some of these")]
 
-use faultline::command;
-use faultline::protocols::CATALOGUE;
-use faultline::scenario::catalogue::Catalogue;
+use faultline_catalogue::CATALOGUE;
+use faultline_cli as command;
+use faultline_scenario::catalogue::Catalogue;
 
 /// The exit code, standard output and standard error, with the whole catalogue.
 pub fn streams(arguments: &[&str]) -> (i32, String, String) {

@@ -5,7 +5,7 @@
 //! lease expires before the server's whatever the network does. It then writes to the store, which rejects stale
 //! tokens. Source: Gray and Cheriton, *Leases* (SOSP 1989).
 
-use faultline::protocols::prelude::*;
+use faultline_protocol::prelude::*;
 use std::borrow::Cow::Borrowed;
 use std::collections::{BTreeMap, VecDeque};
 
@@ -646,7 +646,7 @@ impl Definition for Lease {
         let holder = |&Leaseholder { node, token, until, .. }: &Leaseholder| {
             let granted = context.trace.sent("granted", Subject(token)).unwrap_or(world.now());
             let ends = world.now() + until.since(world.monotonic(SERVER));
-            let lease = Some(faultline::sim::show::Lease { ends, length: settings.lease });
+            let lease = Some(faultline_sim::show::Lease { ends, length: settings.lease });
             Holder { believes: true, fencing_token: Some(u64::from(token)), lease, ..Holder::of(node, granted) }
         };
         let lock =

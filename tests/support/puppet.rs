@@ -1,19 +1,19 @@
 //! Puppets: scripted nodes for engine tests, and a one-line rendering of each step.
 
-use faultline::sim::clock::{LocalTime, WallTime};
-use faultline::sim::driver::{Driver, Limits};
-use faultline::sim::fault::{Fault, InjectionPoint};
-use faultline::sim::name::{Anchor, LocalName, MessageName};
-use faultline::sim::node::{look, process};
-use faultline::sim::payload::{Named, Subject};
-use faultline::sim::random::Distribution;
-use faultline::sim::recorder::Recording;
-use faultline::sim::role::{Durable, Role, Turn};
-use faultline::sim::show::{NodeStatus, StatusKind};
-use faultline::sim::time::{Instant, Span};
-use faultline::sim::topology::{LinkSpec, NodeSpec, Position, Topology};
-use faultline::sim::trace::{Ending, NodeId, Step, StepKind, Trace};
-use faultline::text::Text;
+use faultline_sim::clock::{LocalTime, WallTime};
+use faultline_sim::driver::{Driver, Limits};
+use faultline_sim::fault::{Fault, InjectionPoint};
+use faultline_sim::name::{Anchor, LocalName, MessageName};
+use faultline_sim::node::{look, process};
+use faultline_sim::payload::{Named, Subject};
+use faultline_sim::random::Distribution;
+use faultline_sim::recorder::Recording;
+use faultline_sim::role::{Durable, Role, Turn};
+use faultline_sim::show::{NodeStatus, StatusKind};
+use faultline_sim::time::{Instant, Span};
+use faultline_sim::topology::{LinkSpec, NodeSpec, Position, Topology};
+use faultline_sim::trace::{Ending, NodeId, Step, StepKind, Trace};
+use faultline_text::Text;
 use serde::Serialize;
 use std::sync::Arc;
 

@@ -1,14 +1,14 @@
 //! Random scenarios for any protocol: parameters, seeds and faults. Faults are derived from an actual run, so most of
 //! them trigger.
 
-use faultline::protocols::{ParameterKind, Protocol, Value};
-use faultline::scenario::Scenario;
-use faultline::scenario::run::Run;
-use faultline::sim::driver::Limits;
-use faultline::sim::fault::{Fault, InjectionPoint};
-use faultline::sim::name::Anchor;
-use faultline::sim::time::{Instant, Span};
-use faultline::sim::trace::{NodeId, Trace};
+use faultline_protocol::{ParameterKind, Protocol, Value};
+use faultline_scenario::Scenario;
+use faultline_scenario::run::Run;
+use faultline_sim::driver::Limits;
+use faultline_sim::fault::{Fault, InjectionPoint};
+use faultline_sim::name::Anchor;
+use faultline_sim::time::{Instant, Span};
+use faultline_sim::trace::{NodeId, Trace};
 use proptest::prelude::*;
 
 /// Limits that keep a run to a few milliseconds.

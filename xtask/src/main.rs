@@ -11,7 +11,6 @@ mod finish;
 mod fonts;
 mod minify;
 mod minimum_rust;
-mod new_protocol;
 mod npm;
 mod optimiser;
 mod packages;
@@ -66,8 +65,6 @@ cargo xtask test browser [<file>…]
     Runs only the browser tests of the release site: all, or the named files.
 cargo xtask bench [<file>…]
     Measures frames, loading and searches in a browser (tests/browser/measured/).
-cargo xtask new-protocol <family>/<name>
-    Writes a small working protocol to start from (CONTRIBUTING.md).
 cargo xtask record
     Checks the list of lazily loaded modules against initial loads in a browser (docs/internals/decisions/0004-code-splitting.md).
 cargo xtask install
@@ -103,7 +100,6 @@ fn dispatch(arguments: &[&str]) -> Outcome {
         ["test", words @ .., "--no-run"] => Selection::parse(words)?.prepare().inspect(|()| phases::print()),
         ["test", words @ ..] => Selection::parse(words)?.run(),
         ["bench", files @ ..] => test::bench(files),
-        ["new-protocol", place] => new_protocol::new_protocol(place),
         ["record"] => record::record(),
         ["install"] => {
             tools::install_target()?;

@@ -35,7 +35,6 @@
 //! On a phone, a caption shares the screen with the picture. `tests/browser/chapter-phone.test.mjs` fails if it leaves
 //! less than 320 px of 390×664 for the picture.
 
-mod deprecated;
 mod list;
 pub mod live;
 #[cfg(test)]
@@ -51,9 +50,6 @@ use faultline_text::Text;
 use serde::{Deserialize, Serialize};
 
 pub use list::{CHAPTERS, Chapters};
-
-#[doc(hidden)]
-pub use crate::deprecated::root::*;
 
 pub struct Chapter {
     /// Its page's folder: the subject's English name in lower case, with hyphens.

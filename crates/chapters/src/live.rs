@@ -26,9 +26,6 @@ use faultline_text::say;
 use faultline_text::{counted, grouped};
 use serde::{Deserialize, Serialize};
 
-#[doc(hidden)]
-pub use crate::deprecated::live::*;
-
 /// A search draws at most this many of the runs that it tries.
 pub const PICTURES_MAX: u64 = 36;
 
@@ -67,9 +64,6 @@ pub enum ChapterResponse {
     /// The request is invalid.
     Refused(Text),
 }
-
-#[doc(hidden)]
-pub use ChapterResponse as Report;
 
 /// A run that a search has begun.
 #[derive(Serialize)]

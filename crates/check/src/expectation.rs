@@ -2,9 +2,6 @@
 
 use crate::PropertySpec;
 
-#[doc(hidden)]
-pub use crate::deprecated::expectation::*;
-
 /// A property's expected verdict, derived from the protocol's sources before looking at the run.
 #[derive(Clone, Copy)]
 pub struct Expectation {

@@ -18,8 +18,6 @@
 
 pub mod chart;
 pub mod collapse;
-#[doc(hidden)]
-pub mod deprecated;
 pub mod expectation;
 pub mod guarantees;
 mod intern;
@@ -37,9 +35,3 @@ pub use measure::{Extent, Finished, Measure, Unit};
 pub use property::{Monitor, MonitorOutput, Property, PropertyKind, Verdict, VerdictTexts, View};
 pub use property::{PropertySpec, always, eventually, sometimes};
 pub use watching::{Outstanding, watching, watching_eq};
-
-#[doc(hidden)]
-pub use crate::deprecated::root::*;
-
-#[doc(hidden)]
-pub use crate::deprecated::property::*;

@@ -14,9 +14,6 @@ use std::cell::Cell;
 use std::fmt;
 use std::sync::Arc;
 
-#[doc(hidden)]
-pub use crate::deprecated::property::*;
-
 /// The temporal kind of a property.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum PropertyKind {

@@ -23,9 +23,6 @@
 //! Caches, queues and shards under load have their own small roles in their families, because the Redis and broker
 //! models keep too much for each request.
 
-// Derived code names `::faultline::derived`.
-extern crate faultline_protocol as faultline;
-
 use faultline_protocol::prelude::*;
 use std::sync::Arc;
 
@@ -33,7 +30,6 @@ pub mod balancing;
 pub mod broker;
 pub mod consensus;
 mod crc32;
-mod deprecated;
 pub mod leading;
 pub mod load;
 pub mod memcached;

@@ -107,14 +107,14 @@ pub fn named(input: TokenStream) -> TokenStream {
         let Arms { kinds, subjects, tones, terms } = arms;
         let (generics, arguments, bounds) = input.generics.split_for_impl();
         Ok(quote! {
-            impl #generics ::faultline::derived::Named for #name #arguments #bounds {
+            impl #generics ::faultline_protocol::derived::Named for #name #arguments #bounds {
                 fn kind(&self) -> &'static str { match self { #kinds } }
-                fn subject(&self) -> ::faultline::derived::Subject { match self { #subjects } }
-                fn tone(&self) -> ::faultline::derived::Tone { match self { #tones } }
+                fn subject(&self) -> ::faultline_protocol::derived::Subject { match self { #subjects } }
+                fn tone(&self) -> ::faultline_protocol::derived::Tone { match self { #tones } }
             }
             impl #generics #name #arguments #bounds {
                 /// The glossary entries of this type.
-                pub const TERMS: &'static [::faultline::derived::Term] = &[#terms];
+                pub const TERMS: &'static [::faultline_protocol::derived::Term] = &[#terms];
             }
         })
     })
@@ -132,7 +132,7 @@ struct Arms {
 impl Arms {
     fn add(&mut self, of: &Ident, path: Code, attributes: &[Attribute], fields: &Fields) -> Result<()> {
         let find = |name: &str| attributes.iter().find(|attribute| attribute.path().is_ident(name));
-        let named = quote!(::faultline::derived::Named);
+        let named = quote!(::faultline_protocol::derived::Named);
         let members: Vec<Member> = fields.members().collect();
         if find("inner").is_some() {
             let [inner] = &members[..] else {
@@ -152,10 +152,10 @@ impl Arms {
             Some(member) => {
                 let field = fields.iter().zip(&members).find(|(_, other)| **other == member);
                 let span = field.map_or_else(|| member.span(), |(field, _)| field.ty.span());
-                let subject = quote_spanned!(span=> ::faultline::derived::About::subject(about));
+                let subject = quote_spanned!(span=> ::faultline_protocol::derived::About::subject(about));
                 quote!(#path { #member: about, .. } => #subject,)
             }
-            None => quote!(#path { .. } => ::faultline::derived::Subject::NONE,),
+            None => quote!(#path { .. } => ::faultline_protocol::derived::Subject::NONE,),
         });
         if let Some(attribute) = find("named_by") {
             let member: Member = attribute.parse_args()?;
@@ -163,7 +163,7 @@ impl Arms {
             self.tones.extend(quote!(#path { #member: by, .. } => #named::tone(by),));
             return Ok(());
         }
-        let tone = |tone: Code| quote!(::faultline::derived::Tone::#tone);
+        let tone = |tone: Code| quote!(::faultline_protocol::derived::Tone::#tone);
         if let Some(attribute) = find("kind") {
             let key: LitStr = attribute.parse_args()?;
             let reply = tone(quote!(Reply));
@@ -174,7 +174,7 @@ impl Arms {
         let all = namings(of, attributes, &NAMING_ATTRIBUTES)?;
         let last = all.len() - 1;
         for (number, Naming { form, english, key, label, chinese, rest }) in all.into_iter().enumerate() {
-            let outcome = quote!(::faultline::derived::Outcome);
+            let outcome = quote!(::faultline_protocol::derived::Outcome);
             let (when, decided) = match form.to_string().as_str() {
                 "request" => (quote!(_), quote!(Request)),
                 "commit" => (quote!(Some(#outcome::Commit)), quote!(Decision(#outcome::Commit))),
@@ -195,10 +195,10 @@ impl Arms {
             }
             let gloss =
                 rest.unwrap_or_else(|| Expr::Lit(ExprLit { attrs: Vec::new(), lit: Lit::Str(chinese.clone()) }));
-            self.terms.extend(quote!(::faultline::derived::Term {
+            self.terms.extend(quote!(::faultline_protocol::derived::Term {
                 kind: #key,
-                label: ::faultline::derived::Text::new(#label, #chinese),
-                gloss: ::faultline::derived::Text::new(#english, #gloss),
+                label: ::faultline_protocol::derived::Text::new(#label, #chinese),
+                gloss: ::faultline_protocol::derived::Text::new(#english, #gloss),
             },));
         }
         Ok(())
@@ -228,8 +228,8 @@ pub fn choices(input: TokenStream) -> TokenStream {
                 }
                 (false, _) => quote!(::core::option::Option::None),
             };
-            all.extend(quote!(::faultline::derived::Choice {
-                key: #key, name: ::faultline::derived::Text::new(#english, #chinese), breaks: #breaks,
+            all.extend(quote!(::faultline_protocol::derived::Choice {
+                key: #key, name: ::faultline_protocol::derived::Text::new(#english, #chinese), breaks: #breaks,
             },));
             keys.extend(quote!(#name::#ident => #key,));
             of.extend(quote!(#key => #name::#ident,));
@@ -239,8 +239,8 @@ pub fn choices(input: TokenStream) -> TokenStream {
                 /// The choice's key in links.
                 pub const fn key(self) -> &'static str { match self { #keys } }
             }
-            impl ::faultline::derived::Choices for #name {
-                const ALL: &'static [::faultline::derived::Choice] = &[#all];
+            impl ::faultline_protocol::derived::Choices for #name {
+                const ALL: &'static [::faultline_protocol::derived::Choice] = &[#all];
                 fn of(key: &str) -> Self {
                     match key { #of _ => unreachable!("a value is one of its parameter's choices") }
                 }

@@ -20,9 +20,6 @@ use faultline_text::Text;
 use faultline_text::say;
 use gif::{AnyExtension, DisposalMethod, Encoder, Frame, Repeat};
 
-#[doc(hidden)]
-pub use crate::deprecated::animated_gif::*;
-
 /// The frame duration while the playhead moves, in milliseconds.
 const STEP_MS: f64 = 80.0;
 /// The duration of the last frame, in milliseconds.

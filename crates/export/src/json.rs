@@ -11,9 +11,6 @@ use faultline_sim::trace::{EventIndex, FaultIndex, Step, StepKind};
 use faultline_text::Text;
 use serde_json::{Map, Value, json};
 
-#[doc(hidden)]
-pub use crate::deprecated::json::*;
-
 pub(super) fn write(export: &Export) -> String {
     let Export { run, link, part, .. } = export;
     let mut text = String::new();

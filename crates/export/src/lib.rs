@@ -23,7 +23,6 @@ mod animated;
 pub mod animated_gif;
 pub mod card;
 pub mod carrier;
-mod deprecated;
 pub mod encoding;
 pub mod framed;
 pub mod history;
@@ -46,9 +45,6 @@ use faultline_sim::trace::EventIndex;
 use faultline_text::say;
 use faultline_text::{Language, Text};
 use framed::{Framed, ImageFrame};
-
-#[doc(hidden)]
-pub use crate::deprecated::root::*;
 
 /// An export format.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -6,9 +6,6 @@ use faultline_scenario::link::BYTES_MAX;
 use faultline_text::Text;
 use serde::{Deserialize, Serialize};
 
-#[doc(hidden)]
-pub use crate::deprecated::wire::*;
-
 /// How many bytes at each end of a file are searched for its link.
 pub const BYTES_READ_MAX: usize = BYTES_MAX + 16 * 1024;
 
@@ -61,9 +58,6 @@ pub struct ExportResponse {
     #[doc(alias = "status")]
     pub news: ExportStatus,
 }
-
-#[doc(hidden)]
-pub use ExportResponse as Report;
 
 /// The status of a request.
 #[derive(Serialize, Deserialize)]

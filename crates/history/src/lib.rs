@@ -12,8 +12,6 @@
 //! search of [`faultline_check::linearizable`].
 
 mod check;
-#[doc(hidden)]
-pub mod deprecated;
 mod explain;
 mod history;
 mod operation;

@@ -4,11 +4,6 @@ use crate::subjects::Subject;
 use faultline_text::Text;
 use faultline_text::say;
 
-#[doc(hidden)]
-pub use crate::deprecated::front::*;
-#[doc(hidden)]
-pub use crate::interview::{PARTS, Part};
-
 /// In Chinese, the headline only breaks between its two parts.
 pub const HEADLINE: [Text; 2] =
     [Text::new("See how distributed ", "看懂分布式系统"), Text::new("systems break.", "怎么出错")];
@@ -41,13 +36,6 @@ pub const TOOLS: Text = Text::new("Tools", "工具");
 
 /// The placeholder of the search box.
 pub const SOUGHT: Text = Text::new("failover, split brain, virtual nodes", "主从切换、空回滚、虚拟节点");
-
-#[doc(hidden)]
-pub fn stop_count(part: &Part) -> Text {
-    let count = part.stops.len();
-    let noun = if count == 1 { "question" } else { "questions" };
-    say!("{count} {noun}", "{count} 道题")
-}
 
 pub fn topic_count(count: usize) -> Text {
     let noun = if count == 1 { "topic" } else { "topics" };

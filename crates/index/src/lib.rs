@@ -4,7 +4,6 @@
 //! files. [`front`] has the front page's texts. [`lookup`] is the search field and `faultline list`, and documents how
 //! their results are ranked.
 
-mod deprecated;
 pub mod front;
 pub mod interview;
 pub mod limits;

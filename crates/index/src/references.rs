@@ -1,8 +1,5 @@
 //! The references that defaults, properties and verdicts cite, with their URLs.
 
-#[doc(hidden)]
-pub use crate::deprecated::references::*;
-
 /// A book, paper, manual or source that texts name.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Reference {

@@ -25,7 +25,6 @@ pub mod chart;
 mod chinese_words;
 mod colour;
 mod contents;
-mod deprecated;
 pub mod flow;
 pub mod history;
 mod inline_style;
@@ -33,8 +32,6 @@ pub mod interval;
 pub mod layout;
 pub mod live;
 pub mod log;
-#[doc(hidden)]
-pub mod map;
 pub mod marks;
 pub mod opening;
 pub mod pace;
@@ -56,6 +53,4 @@ mod wrapping;
 pub use axis::{Axis, Gap, Scale};
 pub use flow::{Flow, Geometry, Orientation, Target};
 
-#[doc(hidden)]
-pub use crate::deprecated::root::*;
 pub use repeat::Repeat;

@@ -5,9 +5,6 @@ use super::text_metrics::is_han;
 use faultline_scenario::run::Run;
 use faultline_sim::trace::EventIndex;
 
-#[doc(hidden)]
-pub use crate::deprecated::pace::*;
-
 /// The playhead's normal speed, in pixels along the axis.
 pub const PX_PER_SECOND: f64 = 96.0;
 

@@ -17,9 +17,6 @@ use faultline_text::Language;
 /// How much wider than its room a text may be before it is cut short.
 pub(crate) const CONDENSED_MAX: f64 = 1.45;
 
-#[doc(hidden)]
-pub use crate::deprecated::svg::*;
-
 /// The width of the column of cards in a file where time runs right.
 pub const HEADS_RIGHT_PX: f64 = 232.0;
 

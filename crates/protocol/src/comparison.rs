@@ -7,9 +7,6 @@
 use super::Family;
 use faultline_text::Text;
 
-#[doc(hidden)]
-pub use crate::deprecated::comparison::*;
-
 /// The ID of the measure that counts the requests served on the majority side of a partition.
 pub const MAJORITY_SERVED: &str = "majority-requests";
 

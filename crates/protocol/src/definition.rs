@@ -3,7 +3,7 @@
 
 use super::card::{Card, MessageLabel};
 use super::placement::Hashing;
-use super::protocol::{ArrowLabel, BeginsCharting, ShownBy};
+use super::protocol::{BeginsCharting, ShownBy};
 use super::setting::Settings;
 use super::{Assumptions, CustomFault, EventContext, Family, Parameter, Protocol, ScenarioSpec, Term, Values};
 use crate::annotation::AnnotationTable;
@@ -11,7 +11,7 @@ use crate::sandbox::Sandbox;
 use faultline_check::measure::{Finished, Measure, traffic};
 use faultline_check::{Property, PropertyKind, View};
 use faultline_sim::fault::Fault;
-use faultline_sim::payload::{Payload, Subject};
+use faultline_sim::payload::Subject;
 use faultline_sim::show::{Condition, Panel, Timeline};
 use faultline_sim::time::Span;
 use faultline_sim::topology::Topology;
@@ -96,11 +96,6 @@ pub trait Definition: Sync {
     }
     fn number(subject: Subject) -> String {
         subject.0.to_string()
-    }
-    /// Superseded by [`Definition::label`], and no longer drawn.
-    #[doc(hidden)]
-    fn arrow_label(_message: &dyn Payload) -> ArrowLabel {
-        ArrowLabel::WithSubject
     }
     fn shown_by(_property: &str) -> ShownBy {
         ShownBy::Messages
@@ -244,9 +239,6 @@ impl<D: Definition> Protocol for D {
     }
     fn number(&self, subject: Subject) -> String {
         D::number(subject)
-    }
-    fn arrow_label(&self, message: &dyn Payload) -> ArrowLabel {
-        D::arrow_label(message)
     }
     fn shown_by(&self, property: &str) -> ShownBy {
         D::shown_by(property)

@@ -6,9 +6,6 @@ use faultline_sim::topology::Topology;
 use faultline_sim::trace::NodeId;
 use faultline_text::Text;
 
-#[doc(hidden)]
-pub use crate::deprecated::disk::*;
-
 /// No protocol declares these. Of the searches, only the default one injects them.
 pub static CUSTOM_FAULTS: &[CustomFault] = &[
     CustomFault {

@@ -4,9 +4,6 @@ pub use faultline_check::expectation::{Expectation, Expectations, Expected, Prop
 use faultline_sim::time::Span;
 use faultline_text::Text;
 
-#[doc(hidden)]
-pub use crate::deprecated::entry::*;
-
 /// A catalogue scenario. Parameters and faults are in link syntax.
 pub struct ScenarioSpec {
     /// Kebab case, and unique in the catalogue.
@@ -73,6 +70,3 @@ pub enum SuggestedChange {
     /// Sets a parameter.
     Parameter(&'static str, &'static str),
 }
-
-#[doc(hidden)]
-pub use SuggestedChange as Change;

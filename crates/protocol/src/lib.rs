@@ -8,7 +8,6 @@ pub mod comparison;
 #[doc(hidden)]
 pub mod content;
 pub mod definition;
-mod deprecated;
 pub mod disk;
 pub mod entry;
 pub mod parameter;
@@ -25,12 +24,7 @@ pub use parameter::{Parameter, ParameterKind, Value, Values};
 pub use protocol::{Argument, ArgumentKind, CustomFault, EventContext, Family, Protocol, Reading, ShownBy, Term};
 pub use source::{Incident, Mutant, OrderedConnections, Source, Warning};
 
-#[doc(hidden)]
-#[expect(deprecated)]
-pub use deprecated::{entry::Entry, protocol::*};
-
-/// The items that derived code names, as `::faultline::derived::…`. The `faultline` library re-exports this module;
-/// crates below it declare `extern crate faultline_protocol as faultline`.
+/// The items that derived code names.
 #[doc(hidden)]
 pub mod derived {
     pub use crate::Term;

@@ -4,23 +4,15 @@ pub use super::annotation::{Annotation, AnnotationTable, Show};
 pub use super::assumptions::{Assumptions, Clocks};
 pub use super::card::{Band, BandKind, Card, Expiry, FieldValue, Icon, LogCell, MessageLabel, literal};
 pub use super::definition::{Definition, chosen_terms};
-#[doc(hidden)]
-pub use super::entry::Change;
 pub use super::entry::{
     Expectation, Expectations, Expected, PropertyGroup, ScenarioSpec, SuggestedChange, Suggestion, suggest,
 };
 pub use super::parameter::{Choice, Choices, Parameter};
-pub use super::protocol::{
-    Argument, ArgumentKind, ArrowLabel, CustomFault, EventContext, Family, Protocol, Term, term,
-};
+pub use super::protocol::{Argument, ArgumentKind, CustomFault, EventContext, Family, Protocol, Term, term};
 pub use super::sandbox::Sandbox;
 pub use super::setting::Settings as _;
 pub use super::setting::{DURATION_MAX, Setting, choice, either, mistakes, number, off, on, time, unless, word, wrong};
-#[doc(hidden)]
-pub use crate::deprecated::{entry::*, protocol::*};
 pub use crate::{settings, terms};
-#[doc(hidden)]
-pub use faultline_check::deprecated::property::*;
 pub use faultline_check::{
     Monitor, MonitorOutput, Outstanding, Property, PropertyKind, PropertySpec, View, always, eventually, sometimes,
     watching,

@@ -15,7 +15,7 @@ use faultline_check::chart::Charting;
 use faultline_check::measure::{Finished, Measure, traffic};
 use faultline_check::{Property, View};
 use faultline_sim::fault::Fault;
-use faultline_sim::payload::{Payload, Subject};
+use faultline_sim::payload::Subject;
 use faultline_sim::show::{Condition, Panel, Timeline};
 use faultline_sim::time::Span;
 use faultline_sim::topology::Topology;
@@ -25,9 +25,6 @@ use faultline_text::Text;
 use std::ops::RangeInclusive;
 
 pub use event_context::{EventContext, running};
-
-#[doc(hidden)]
-pub use crate::deprecated::protocol::*;
 
 /// A group of related protocols in the catalogue.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -174,19 +171,6 @@ pub struct Term {
     pub gloss: Text,
 }
 
-/// The result of the deprecated `arrow_label`; see [`MessageLabel`].
-#[doc(hidden)]
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum ArrowLabel {
-    /// The message's name, with its subject if the run has several.
-    WithSubject,
-    /// The name and a short value, such as a fencing token or an ID.
-    WithValue(String),
-    Word,
-    /// No label: the message is a keep-alive.
-    Routine,
-}
-
 /// Declares a term by hand: for a custom fault, or for a record whose kind depends on its content.
 pub const fn term(kind: &'static str, label: Text, gloss: Text) -> Term {
     Term { kind, label, gloss }
@@ -236,11 +220,6 @@ pub trait Protocol: Sync {
     /// Formats a subject for display. Links use the plain number.
     fn number(&self, subject: Subject) -> String {
         subject.0.to_string()
-    }
-    #[deprecated = "use `label`"]
-    #[doc(hidden)]
-    fn arrow_label(&self, _message: &dyn Payload) -> ArrowLabel {
-        ArrowLabel::WithSubject
     }
     /// An error message if these values are incompatible.
     fn conflict(&self, _values: &Values) -> Option<Text> {

@@ -6,9 +6,6 @@ use faultline_sim::sorted::{SortedMap, SortedSet};
 use faultline_sim::trace::{EventIndex, StepKind, StretchKind, Trace};
 use serde::{Deserialize, Serialize};
 
-#[doc(hidden)]
-pub use crate::deprecated::key_event::*;
-
 /// A key event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct KeyEvent {

@@ -24,7 +24,6 @@ pub mod alias;
 pub mod assumed;
 pub mod assumptions;
 pub mod catalogue;
-mod deprecated;
 pub mod durations;
 pub mod edits;
 mod event_name;
@@ -73,9 +72,6 @@ use faultline_text::Text;
 use faultline_text::say;
 use node_map::NodeMap;
 use std::fmt;
-
-#[doc(hidden)]
-pub use crate::deprecated::root::*;
 
 /// The complete input of a run. Equal scenarios give identical runs.
 #[derive(Clone)]

@@ -15,9 +15,6 @@ use faultline_text::say;
 use std::mem::discriminant;
 use std::sync::Arc;
 
-#[doc(hidden)]
-pub use crate::deprecated::monitors::*;
-
 /// A property's monitor and its latest result.
 struct Monitored {
     property: &'static Property,

@@ -7,9 +7,6 @@ use std::error::Error;
 use std::fmt;
 use std::ops::Range;
 
-#[doc(hidden)]
-pub use crate::deprecated::parsing::*;
-
 /// The maximum number of characters that an error quotes.
 const QUOTED_MAX: usize = 60;
 

@@ -26,9 +26,6 @@ use faultline_text::Text;
 use serde::{Deserialize, Serialize};
 use std::sync::{Arc, Mutex, OnceLock};
 
-#[doc(hidden)]
-pub use crate::deprecated::run::*;
-
 /// The initial snapshot interval. Any event can be replayed from the nearest snapshot within one frame.
 pub const SNAPSHOT_EVERY_EVENTS: u32 = 64;
 

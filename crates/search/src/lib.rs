@@ -24,7 +24,6 @@ pub mod comparison_table;
 mod counterexample;
 mod cycles;
 pub mod default_search;
-mod deprecated;
 mod downtime;
 pub mod fault_injection;
 mod fault_space;

@@ -48,9 +48,6 @@ pub struct MutationReport {
     pub safeguards: Vec<Safeguard>,
 }
 
-#[doc(hidden)]
-pub use MutationReport as Report;
-
 pub struct Mutation {
     report: MutationReport,
     /// One for each safeguard.

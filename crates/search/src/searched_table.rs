@@ -13,9 +13,6 @@ use faultline_text::Text;
 use faultline_text::say;
 use faultline_text::{counted, grouped};
 
-#[doc(hidden)]
-pub use crate::deprecated::searched_table::*;
-
 /// Every cell, grouped by strategy.
 pub fn cells(comparison: &'static Comparison) -> impl Iterator<Item = (&'static ComparedStrategy, &'static Situation)> {
     let situations = comparison.searched.map_or(&[][..], |searched| searched.situations);

@@ -10,7 +10,6 @@
 
 mod assumptions;
 mod demand;
-mod deprecated;
 mod design;
 mod layout;
 mod outcome;

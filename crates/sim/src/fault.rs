@@ -7,9 +7,6 @@ use super::time::{Instant, Span};
 use super::trace::NodeId;
 use serde::Serialize;
 
-#[doc(hidden)]
-pub use crate::deprecated::fault::*;
-
 /// A fault's injection point: an instant, or an anchor just before or after something that its node does.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 pub enum InjectionPoint {

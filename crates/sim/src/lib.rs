@@ -32,7 +32,6 @@ pub mod choice;
 pub mod clock;
 mod counts;
 mod delivery;
-mod deprecated;
 pub mod disk;
 pub mod driver;
 mod enabled;
@@ -53,7 +52,6 @@ pub mod recorder;
 mod relative;
 pub mod renaming;
 pub mod role;
-#[doc(hidden)]
 pub mod rules;
 pub mod schedule;
 pub mod show;
@@ -64,6 +62,4 @@ pub mod trace;
 mod transition;
 pub mod untimed;
 
-#[doc(hidden)]
-pub use crate::deprecated::root::*;
 pub mod world;

@@ -4,9 +4,6 @@ use super::payload::{Payload, Subject};
 use super::trace::NodeId;
 use serde::Serialize;
 
-#[doc(hidden)]
-pub use crate::deprecated::name::*;
-
 /// A message's stable name. The ordinal counts from 1, across restarts, among messages whose other fields are equal.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 pub struct MessageName {

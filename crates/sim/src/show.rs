@@ -15,9 +15,6 @@ pub use tables::{IndexRecord, LockMark, RecordAccess, TableIndex, Tables, Transa
 pub use timeline::{Service, TimedRequest, Timeline};
 pub use views::{Backlog, Bucket, Figure, MachineState, TimeWindow, View};
 
-#[doc(hidden)]
-pub use crate::deprecated::show::*;
-
 use super::payload::{Outcome, Subject};
 use super::time::{Instant, Span};
 use super::trace::NodeId;

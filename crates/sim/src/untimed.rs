@@ -114,12 +114,6 @@ impl World {
         self.runtimes[node.index()].last_record.is_some()
     }
 
-    /// The number of effects that the action would have.
-    #[deprecated = "`World::choose` returns it"]
-    pub fn effects_of(&self, action: Action, rule: TimerRule) -> u32 {
-        self.clone().choose(action, rule, u32::MAX, &mut Silent)
-    }
-
     /// The node at which an action happens.
     pub fn node_of(&self, action: Action) -> Option<NodeId> {
         self.actor(action)

@@ -180,6 +180,3 @@ pub enum ScenarioEdit {
     /// Replaces the edits of the figure, given as a link encodes them. The run stays as it is.
     Figure(Option<Arc<str>>),
 }
-
-#[doc(hidden)]
-pub use ScenarioEdit as Change;

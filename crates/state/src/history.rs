@@ -5,9 +5,6 @@ use faultline_sim::time::Instant;
 use faultline_sim::trace::EventIndex;
 use faultline_text::Text;
 
-#[doc(hidden)]
-pub use crate::deprecated::history::*;
-
 /// How many edits can be undone.
 const UNDO_MAX: usize = 100;
 

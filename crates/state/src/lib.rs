@@ -21,7 +21,6 @@
 pub mod action;
 pub mod address;
 pub mod breaking;
-mod deprecated;
 mod diagram;
 pub mod drafts;
 pub mod edit;
@@ -52,11 +51,6 @@ pub mod words;
 pub use action::{Action, Move, Pointing, ScenarioEdit};
 pub use faultline_scenario::figures;
 pub use player::{PlayerState, Speed};
-
-#[doc(hidden)]
-pub use crate::deprecated::player::*;
-#[doc(hidden)]
-pub use crate::deprecated::root::*;
 
 use exploring::inquiry::Inquiry;
 use faultline_figure::talk::Talk;

@@ -23,9 +23,6 @@ use faultline_text::Text;
 use std::cell::RefCell;
 use std::rc::Rc;
 
-#[doc(hidden)]
-pub use crate::deprecated::player::*;
-
 /// Playback speed, in percent of 96 px per second.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Speed(pub u16);
@@ -93,9 +90,6 @@ pub struct PlayerState {
     pub placed: Option<Position>,
     /// Whether to animate the seek, as for one that the host page requests.
     pub glides: bool,
-    /// Always `None`: see [`PlayerState::before`].
-    #[doc(hidden)]
-    pub ghost: Option<Shared<Run>>,
     /// The run before the last edit, to report what the edit fixed.
     pub before: Option<Shared<Run>>,
     pub preview: Option<Preview>,
@@ -167,7 +161,6 @@ impl PlayerState {
             cursor: 0,
             placed: None,
             glides: false,
-            ghost: None,
             before: None,
             preview: None,
             compared: None,

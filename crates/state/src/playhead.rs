@@ -8,9 +8,6 @@ use faultline_sim::time::Instant;
 use faultline_sim::trace::{EventIndex, NodeId, StepIndex};
 use faultline_text::Text;
 
-#[doc(hidden)]
-pub use crate::deprecated::playhead::*;
-
 /// The event that a move leads to from `cursor`.
 pub fn destination(run: &Run, cursor: EventIndex, by: Move) -> EventIndex {
     let last = run.len().saturating_sub(1);

@@ -83,11 +83,6 @@ pub fn marks(state: &State) -> String {
     unreached.chain([marks::of_scene(&player.scene, &player.run.topology, state.language)]).collect()
 }
 
-#[deprecated = "use `error_marks`"]
-pub fn error_mark(error: &Error) -> String {
-    marks::row("error", error.at, "")
-}
-
 /// A compile error as the status area shows it.
 pub fn error_line(error: &Error, language: Language) -> String {
     format!("{}:{} {}", error.at.line, error.at.column, error.message.in_language(language))

@@ -8,9 +8,6 @@ use faultline_scenario::untriggered::untriggered;
 use faultline_sim::trace::EventIndex;
 use faultline_text::Text;
 
-#[doc(hidden)]
-pub use crate::deprecated::verdict::*;
-
 /// The status of a property.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum PropertyStatus {

@@ -2,9 +2,6 @@
 
 use faultline_text::Text;
 
-#[doc(hidden)]
-pub use crate::deprecated::words::*;
-
 macro_rules! words {
     ($($name:ident: $en:literal, $zh:literal;)*) => {
         $(pub const $name: Text = Text::new($en, $zh);)*

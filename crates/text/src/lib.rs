@@ -103,7 +103,6 @@ impl std::error::Error for Text {}
 
 /// Sets the spaces around the arguments of a Chinese sentence: one between Chinese and Latin letters or digits, and none
 /// between Chinese characters or next to Chinese punctuation.
-#[doc(hidden)]
 pub fn spaced(sentence: String) -> Cow<'static, str> {
     if !sentence.contains(SEAM) {
         return sentence.into();

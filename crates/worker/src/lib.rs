@@ -12,7 +12,6 @@
 //! One module does all background work, because a second module for exports would link all protocols again. It is split
 //! into chunks (`xtask/wasm`), so a search downloads only the protocol that it runs.
 
-mod deprecated;
 pub mod merge;
 pub mod message;
 pub mod work;

@@ -8,9 +8,6 @@ use faultline_search::random_walk::Exploring;
 use faultline_search::sweep::Grid;
 use faultline_sim::time::Instant;
 
-#[doc(hidden)]
-pub use crate::deprecated::merge::*;
-
 /// One worker's partial result, and whether it has finished.
 pub type PartialResult = (TaskResult, bool);
 

@@ -86,9 +86,6 @@ pub enum SimulationResponse {
     },
 }
 
-#[doc(hidden)]
-pub use SimulationResponse as Report;
-
 #[cfg(test)]
 mod tests {
     use super::Request;

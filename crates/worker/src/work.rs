@@ -20,9 +20,6 @@ use faultline_shop::{Design, Findings, Study};
 use faultline_sim::time::Instant;
 use serde::{Deserialize, Serialize};
 
-#[doc(hidden)]
-pub use crate::deprecated::work::*;
-
 /// A serializable task description.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Task {

@@ -2,8 +2,8 @@
 
 use super::client::Server;
 use super::replay::assert_all_replay;
-use faultline::text::Language;
 use faultline_sql::{Budget, EXAMPLES, Engine, Example, check};
+use faultline_text::Language;
 use std::collections::BTreeSet;
 
 /// The runs that the page shows, except those that depend on a race.

@@ -7,14 +7,14 @@ use super::mysql::MySql;
 use super::replay::{assert_all_replay, difference};
 use crate::command::cli;
 use crate::conformance::sequence::Choices;
-use faultline::command::FINE;
-use faultline::protocols::CATALOGUE;
-use faultline::scenario::Scenario;
-use faultline::scenario::program::compile;
-use faultline::scenario::run::Run;
-use faultline::scenario::sql::scripts;
-use faultline::text::Language;
+use faultline_catalogue::CATALOGUE;
+use faultline_cli::FINE;
+use faultline_scenario::Scenario;
+use faultline_scenario::program::compile;
+use faultline_scenario::run::Run;
+use faultline_scenario::sql::scripts;
 use faultline_sql::Engine;
+use faultline_text::Language;
 
 /// For each isolation level. `FAULTLINE_SQL_PROGRAMS` overrides it.
 const RANDOM_PROGRAMS: u64 = 15;
@@ -85,7 +85,7 @@ fn script_of(source: &str, fault: Option<&str>) -> String {
         compile(source).unwrap_or_else(|error| panic!("line {}: {}\n{source}", error.at.line, error.message.en));
     let mut scenario = Scenario::of(protocol);
     let topology = protocol.topology(&scenario.values);
-    let notation = faultline::scenario::notation::Notation::new(protocol, &topology);
+    let notation = faultline_scenario::notation::Notation::new(protocol, &topology);
     scenario.faults.extend(fault.map(|fault| notation.fault(fault).expect("a fault")));
     let run = Run::of(scenario);
     scripts(&run, run.len(), Language::English).remove(0).1

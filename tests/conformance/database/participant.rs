@@ -2,10 +2,10 @@
 //! transaction at once, so it covers the histories whose transactions add to one row.
 
 use super::schedule::{Executed, History, Outcome, Step};
-use faultline::protocols::transactions::components::database::{
+use faultline_sim::payload::Outcome as Decision;
+use faultline_transactions::components::database::{
     Database, Resumed, RowDelta, RowNumber, Schema, Stored, Transaction, Writing,
 };
-use faultline::sim::payload::Outcome as Decision;
 
 const SCHEMA: Schema = Schema { rows: 4, initially: 0, at_least: i64::MIN, at_most: i64::MAX };
 

@@ -1,8 +1,8 @@
 //! Replays a history on the shared `store` component. It runs one transaction at a time, so it covers serial histories.
 
 use super::schedule::{Executed, History, Outcome, Step, Table};
-use faultline::protocols::components::store::{Log, Row, Tables, Write};
-use faultline::protocols::prelude::*;
+use faultline_components::store::{Log, Row, Tables, Write};
+use faultline_protocol::prelude::*;
 
 /// A key and a value, which is also the version that an update compares.
 #[derive(Clone, Debug, Serialize)]

@@ -1,9 +1,9 @@
 //! Random commands.
 
 use crate::conformance::sequence::Choices;
-use faultline::protocols::components::Word;
-use faultline::protocols::components::redis::Command;
-use faultline::protocols::components::redis::script::Script;
+use faultline_components::Word;
+use faultline_components::redis::Command;
+use faultline_components::redis::script::Script;
 
 /// A small key space, so that commands conflict. The prefix isolates sequences from each other.
 pub struct KeySpace {

@@ -1,14 +1,14 @@
 //! The Rust component, driven without a simulator.
 
-use faultline::protocols::components::redis::log::Persistence;
-use faultline::protocols::components::redis::message::Message;
-use faultline::protocols::components::redis::server::{Server as Role, Setup};
-use faultline::protocols::components::redis::{Command, Entry, Reply};
-use faultline::sim::clock::{LocalTime, WallTime};
-use faultline::sim::node::{Node, look, process};
-use faultline::sim::role::{Effect, Now};
-use faultline::sim::time::Span;
-use faultline::sim::trace::NodeId;
+use faultline_components::redis::log::Persistence;
+use faultline_components::redis::message::Message;
+use faultline_components::redis::server::{Server as Role, Setup};
+use faultline_components::redis::{Command, Entry, Reply};
+use faultline_sim::clock::{LocalTime, WallTime};
+use faultline_sim::node::{Node, look, process};
+use faultline_sim::role::{Effect, Now};
+use faultline_sim::time::Span;
+use faultline_sim::trace::NodeId;
 use std::sync::Arc;
 
 pub const CLIENT: NodeId = NodeId(10);

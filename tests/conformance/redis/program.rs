@@ -2,8 +2,8 @@
 
 use super::resp::{Response, TTL_TOLERANCE_MS};
 use crate::conformance::program::failure;
-use faultline::protocols::components::redis::Command;
-use faultline::protocols::components::redis::script::Script;
+use faultline_components::redis::Command;
+use faultline_components::redis::script::Script;
 
 const TEMPLATE: &str = r#"
 class Client(Node):

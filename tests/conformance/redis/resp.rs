@@ -1,6 +1,6 @@
 //! A minimal Redis client (RESP 2).
 
-use faultline::protocols::components::redis::{Command, Failure, Reply};
+use faultline_components::redis::{Command, Failure, Reply};
 use std::io::{BufRead, BufReader, Read, Write};
 use std::net::TcpStream;
 

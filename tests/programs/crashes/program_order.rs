@@ -1,7 +1,7 @@
 //! Sends and durable changes keep the program's order.
 
 use super::*;
-use faultline::sim::trace::StepKind;
+use faultline_sim::trace::StepKind;
 
 /// A job that must not mail twice. `body` is its `main`.
 fn job(body: &str) -> String {

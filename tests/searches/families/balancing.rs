@@ -2,7 +2,7 @@
 //! clocks.
 
 use crate::searches::fault_injection::{self, SEARCHED_STEPS_MAX, assert_violated};
-use faultline::sim::fault::Fault;
+use faultline_sim::fault::Fault;
 
 /// Only health checks can be dropped: all other messages use connections.
 const CRASH_AND_DROP: &str = "crash=1,drop=1";

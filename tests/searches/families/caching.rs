@@ -5,13 +5,13 @@ use super::{can_break, figure, under_load};
 mod cache_beside_database {
     use super::*;
     use crate::searches::KNOWN;
-    use faultline::check::measure::Measure;
-    use faultline::check::search::{End, Search};
-    use faultline::check::state_space::TimerRule;
-    use faultline::protocols::caching::cache_beside_database::comparison::COMPARISON;
-    use faultline::protocols::caching::cache_beside_database::properties::property::AGREES;
-    use faultline::search::model_check::{Bounds, CheckRequest};
-    use faultline::search::searched_table::Cell;
+    use faultline_caching::cache_beside_database::comparison::COMPARISON;
+    use faultline_caching::cache_beside_database::properties::property::AGREES;
+    use faultline_check::measure::Measure;
+    use faultline_check::search::{End, Search};
+    use faultline_check::state_space::TimerRule;
+    use faultline_search::model_check::{Bounds, CheckRequest};
+    use faultline_search::searched_table::Cell;
 
     /// Whether any interleaving, with timers firing at any time, leaves a stale price.
     fn can_end_stale(strategy: &str, situation: &str, faults: &str) -> bool {
@@ -75,7 +75,7 @@ mod cache_beside_database {
 
 mod cache_under_load {
     use super::*;
-    use faultline::protocols::caching::cache_under_load::properties::property::{NEVER_DENIED, ONE_PER_PROCESS};
+    use faultline_caching::cache_under_load::properties::property::{NEVER_DENIED, ONE_PER_PROCESS};
 
     #[test]
     fn long_runs_converge_to_the_predictions() {

@@ -4,11 +4,11 @@
 
 use crate::searches::KNOWN;
 use crate::searches::fault_injection::{assert_safe, assert_violated};
-use faultline::scenario::link::Link;
-use faultline::search::fault_injection::{Search, SearchRequest};
-use faultline::sim::fault::Fault;
-use faultline::sim::fault_kind::FaultKind;
-use faultline::sim::time::Span;
+use faultline_scenario::link::Link;
+use faultline_search::fault_injection::{Search, SearchRequest};
+use faultline_sim::fault::Fault;
+use faultline_sim::fault_kind::FaultKind;
+use faultline_sim::time::Span;
 
 const ONE_HOLDER: &str = "one-holder";
 const STALE: &str = "no-stale-write";

@@ -1,11 +1,11 @@
 //! The transaction family's reliable messaging: the fewest faults that lose a message or apply it twice.
 
 use crate::searches::fault_injection::parameters;
-use faultline::check::Verdict;
-use faultline::protocols::transactions::components::eventual::property::NO_EFFECT_TWICE;
-use faultline::protocols::transactions::components::messaging::property::IN_HANDS;
-use faultline::scenario::run::{PropertyVerdict, Run};
-use faultline::search::fault_injection::{Search, SearchStatus};
+use faultline_check::Verdict;
+use faultline_scenario::run::{PropertyVerdict, Run};
+use faultline_search::fault_injection::{Search, SearchStatus};
+use faultline_transactions::components::eventual::property::NO_EFFECT_TWICE;
+use faultline_transactions::components::messaging::property::IN_HANDS;
 
 /// The number of faults that the search needs to violate `property`, or any safety property if it is empty. `None` if
 /// an exhaustive search finds no violation.

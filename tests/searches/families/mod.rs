@@ -12,8 +12,8 @@ mod scaling;
 mod transactions;
 
 use crate::searches::scenario;
-use faultline::search::fault_injection::{Budget, Search, SearchParameters, SearchStatus};
-use faultline::search::load_test::{LoadReport, LoadTest};
+use faultline_search::fault_injection::{Budget, Search, SearchParameters, SearchStatus};
+use faultline_search::load_test::{LoadReport, LoadTest};
 
 /// Searches for a violation of the property within a fault budget (`crash=1,drop=1`). Returns the counterexample's
 /// link, or `None` if the search is exhausted.

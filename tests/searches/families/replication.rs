@@ -1,7 +1,7 @@
 //! The guarantees of quorums under faults.
 
 use super::can_break;
-use faultline::protocols::replication::components::register::properties::LINEARIZABLE;
+use faultline_replication::components::register::properties::LINEARIZABLE;
 
 mod partitioned_register {
     use super::*;
@@ -23,7 +23,7 @@ mod partitioned_register {
 
 mod quorum_store {
     use super::*;
-    use faultline::protocols::replication::quorum_store::properties::property::{FRESH, KEPT};
+    use faultline_replication::quorum_store::properties::property::{FRESH, KEPT};
 
     #[test]
     fn no_single_fault_breaks_overlapping_quorums() {

@@ -4,7 +4,7 @@ use super::can_break;
 
 mod idempotent_request {
     use super::*;
-    use faultline::protocols::requests::idempotent_request::properties::property::{
+    use faultline_requests::idempotent_request::properties::property::{
         NOT_LOCKED_OUT, ONCE, PAID_IS_TRUE, SAME_ANSWER, UNPAID_IS_TRUE,
     };
 
@@ -38,7 +38,7 @@ mod idempotent_request {
 
 mod ordered_requests {
     use super::*;
-    use faultline::protocols::requests::ordered_requests::properties::property::IN_ORDER;
+    use faultline_requests::ordered_requests::properties::property::IN_ORDER;
 
     #[test]
     fn sequence_and_version_checks_prevent_reordering_under_faults() {

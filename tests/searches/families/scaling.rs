@@ -1,7 +1,7 @@
 //! Queues, shards, indexes and ID generators: load tests against closed forms, and fault searches.
 
 use super::{can_break, figure, under_load};
-use faultline::search::load_test::LoadReport;
+use faultline_search::load_test::LoadReport;
 use faultline_testkit::table;
 
 #[track_caller]
@@ -12,9 +12,9 @@ fn assert_near(value: u64, expected: f64, share: f64) {
 mod peak_shaving {
     use super::*;
     use crate::searches::KNOWN;
-    use faultline::protocols::scaling::peak_shaving::comparison::COMPARISON;
-    use faultline::search::comparison_table::Tabulation;
-    use faultline::search::share::Share;
+    use faultline_scaling::peak_shaving::comparison::COMPARISON;
+    use faultline_search::comparison_table::Tabulation;
+    use faultline_search::share::Share;
 
     /// The simulation uses a hundredth of the table's rates, which scales counts but not times.
     #[test]
@@ -97,8 +97,8 @@ mod peak_shaving {
 
 mod resharding {
     use super::*;
-    use faultline::check::PropertySpec;
-    use faultline::protocols::scaling::resharding::properties::property::{ROWS_INTACT, STAYS_DELETED};
+    use faultline_check::PropertySpec;
+    use faultline_scaling::resharding::properties::property::{ROWS_INTACT, STAYS_DELETED};
 
     const SMALL: &str = "1/resharding?shards=1&rows=4";
 
@@ -122,7 +122,7 @@ mod resharding {
 
 mod search_index {
     use super::*;
-    use faultline::protocols::scaling::search_index::properties::property::{AGREES, KEPT};
+    use faultline_scaling::search_index::properties::property::{AGREES, KEPT};
 
     #[test]
     fn versioned_indexer_tolerates_drops_and_duplicates() {
@@ -144,8 +144,8 @@ mod search_index {
 mod service_chain {
     use super::*;
     use crate::searches::scenario;
-    use faultline::protocols::scaling::service_chain::properties::property::NO_WASTE;
-    use faultline::scenario::run::Run;
+    use faultline_scaling::service_chain::properties::property::NO_WASTE;
+    use faultline_scenario::run::Run;
     use faultline_testkit::measured;
 
     fn loaded(rest: &str, requests: u32) -> LoadReport {
@@ -237,7 +237,7 @@ mod service_chain {
 
 mod unique_ids {
     use super::*;
-    use faultline::protocols::scaling::unique_ids::properties::property::UNIQUE;
+    use faultline_scaling::unique_ids::properties::property::UNIQUE;
 
     const SAFE_STRATEGIES: [&str; 5] =
         ["last-time=disk", "way=leaf&last-time=disk", "way=segments&segment=2", "way=sequence", "way=steps"];

@@ -1,7 +1,7 @@
 //! Fault tolerance of transaction protocols, as described by Skeen, Bernstein and the authors of Seata and dtm.
 
 use crate::searches::fault_injection::{assert_safe, assert_violated};
-use faultline::sim::fault::Fault;
+use faultline_sim::fault::Fault;
 
 mod two_phase_commit {
     use super::*;

@@ -1,10 +1,10 @@
 //! Pruning by inactive timers reaches every state that the search does without it.
 
 use crate::searches::scenario;
-use faultline::protocols::CATALOGUE;
-use faultline::scenario::Scenario;
-use faultline::search::fault_injection::{Budget, Search, SearchParameters};
-use faultline::search::share::Share;
+use faultline_catalogue::CATALOGUE;
+use faultline_scenario::Scenario;
+use faultline_search::fault_injection::{Budget, Search, SearchParameters};
+use faultline_search::share::Share;
 use std::collections::BTreeSet;
 
 fn reached(parameters: SearchParameters, keeps_deadlines: bool) -> Option<(BTreeSet<u64>, u64)> {

@@ -6,20 +6,20 @@ mod random;
 mod summary;
 
 use crate::searches::KNOWN;
-use faultline::check::Verdict;
-use faultline::check::{Property, PropertyKind};
-use faultline::scenario::Scenario;
-use faultline::scenario::link::Link;
-use faultline::scenario::run::Run;
-use faultline::search::fault_injection::{
+use faultline_check::Verdict;
+use faultline_check::{Property, PropertyKind};
+use faultline_scenario::Scenario;
+use faultline_scenario::link::Link;
+use faultline_scenario::run::Run;
+use faultline_search::fault_injection::{
     Bounds, Budget, FaultInjectionReport, Found, IN_ALL_DEFAULT, Progress, Reach, Reached, Search, SearchParameters,
     SearchRequest, SearchStatus, StopCondition,
 };
-use faultline::sim::fault::Fault;
-use faultline::sim::fault_kind::FaultKind;
-use faultline::sim::time::Instant;
-use faultline::sim::trace::EventIndex;
-use faultline::text::Text;
+use faultline_sim::fault::Fault;
+use faultline_sim::fault_kind::FaultKind;
+use faultline_sim::time::Instant;
+use faultline_sim::trace::EventIndex;
+use faultline_text::Text;
 
 /// A search for a violation of one property, or of any safety property if `property` is empty.
 pub fn parameters(link: &str, property: &str, faults: &str, at_most: u8) -> SearchParameters {
@@ -250,7 +250,7 @@ fn a_delayed_message_can_reach_an_idle_node() {
 
 mod release {
     use super::*;
-    use faultline::protocols::protocol::ArgumentKind;
+    use faultline_protocol::protocol::ArgumentKind;
 
     /// Whether a fault has a numeric argument that the search does not try: it tries only the extremes.
     fn has_untried_argument(fault: &Fault, scenario: &Scenario) -> bool {

@@ -1,8 +1,8 @@
 //! Pruning and sharing change no result.
 
 use super::*;
-use faultline::search::random_walk::Exploring;
-use faultline::search::share::Share;
+use faultline_search::random_walk::Exploring;
+use faultline_search::share::Share;
 
 /// A search for every safety and liveness property.
 fn of_all_properties(link: &str, faults: &str, at_most: u8) -> SearchParameters {

@@ -2,13 +2,13 @@
 //! budget.
 
 use super::*;
-use faultline::protocols::parameter::{Choice, Value};
-use faultline::search::fault_injection::Allowance;
-use faultline::sim::fault::InjectionPoint;
-use faultline::sim::name::Anchor;
-use faultline::sim::random::draw;
-use faultline::sim::time::Span;
-use faultline::sim::trace::NodeId;
+use faultline_protocol::parameter::{Choice, Value};
+use faultline_search::fault_injection::Allowance;
+use faultline_sim::fault::InjectionPoint;
+use faultline_sim::name::Anchor;
+use faultline_sim::random::draw;
+use faultline_sim::time::Span;
+use faultline_sim::trace::NodeId;
 
 /// A random index below `count`, determined by `purpose` and `name`.
 fn random_index(purpose: &str, name: &[u64], count: usize) -> usize {
@@ -126,7 +126,7 @@ mod release {
             let Some(mistakes) = protocol.parameters().iter().find(|parameter| parameter.key == "mistake") else {
                 continue;
             };
-            let faultline::protocols::ParameterKind::Choice(choices) = &mistakes.kind else {
+            let faultline_protocol::ParameterKind::Choice(choices) = &mistakes.kind else {
                 panic!("not a choice parameter")
             };
             let values = Scenario::of(protocol).values;

@@ -1,16 +1,16 @@
 //! The searches that the page offers for a protocol and its mistakes.
 
 use crate::searches::{KNOWN, link};
-use faultline::protocols::CATALOGUE;
-use faultline::protocols::parameter::Choice;
-use faultline::scenario::Scenario;
-use faultline::scenario::catalogue::Listed;
-use faultline::scenario::link::Link;
-use faultline::scenario::run::Run;
-use faultline::search::fault_injection::{
+use faultline_catalogue::CATALOGUE;
+use faultline_protocol::parameter::Choice;
+use faultline_scenario::Scenario;
+use faultline_scenario::catalogue::Listed;
+use faultline_scenario::link::Link;
+use faultline_scenario::run::Run;
+use faultline_search::fault_injection::{
     Budget, FaultInjectionReport, Search, SearchParameters, SearchRequest, SearchStatus, in_words, kinds_of,
 };
-use faultline::sim::fault_kind::FaultKind;
+use faultline_sim::fault_kind::FaultKind;
 
 /// The step limit per search: long runs have so many injection points that some searches would take minutes.
 const SEARCHED_STEPS_MAX: u32 = 200_000;
@@ -84,12 +84,12 @@ fn every_mistake_violates_its_property_within_its_scenarios_budget() {
 
 /// Whether a mistake's scenario needs faults that this search never injects (slow links, clock drift), or only
 /// leaves a liveness property pending.
-fn is_out_of_scope(protocol: &dyn faultline::protocols::Protocol, parameter: &'static str, mistake: &Choice) -> bool {
+fn is_out_of_scope(protocol: &dyn faultline_protocol::Protocol, parameter: &'static str, mistake: &Choice) -> bool {
     let stays_pending = |listed: Listed| {
         let run = Run::of(listed.scenario());
         let asked = run.verdicts.iter().find(|result| result.property.id == listed.entry.about);
         Some(listed.entry.about) == mistake.breaks
-            && asked.is_some_and(|asked| matches!(asked.verdict, faultline::check::Verdict::NotYet { .. }))
+            && asked.is_some_and(|asked| matches!(asked.verdict, faultline_check::Verdict::NotYet { .. }))
     };
     KNOWN.scenarios().filter(|listed| listed.protocol.id() == protocol.id()).any(|listed| {
         listed.entry.parameters.contains(&(parameter, mistake.key))

@@ -1,9 +1,9 @@
 //! The length of a run as the published tables of mistakes count it, computed from its schedule.
 
-use faultline::scenario::Scenario;
-use faultline::sim::fault::Fault;
-use faultline::sim::name::MessageName;
-use faultline::sim::schedule::Scheduled;
+use faultline_scenario::Scenario;
+use faultline_sim::fault::Fault;
+use faultline_sim::name::MessageName;
+use faultline_sim::schedule::Scheduled;
 use std::collections::BTreeSet;
 
 /// The timeouts. Other timers only send messages that the models allow at any time.

@@ -4,13 +4,13 @@
 mod length;
 
 use crate::searches::{KNOWN, link};
-use faultline::protocols::parameter::{Choice, Parameter};
-use faultline::scenario::Scenario;
-use faultline::scenario::link::Link;
-use faultline::scenario::run::Run;
-use faultline::search::fault_injection::{FaultInjectionReport, SearchRequest, SearchStatus, StopCondition};
-use faultline::search::random_walk::{Exploring, STEPS_MAX, Search, SearchParameters, walks};
-use faultline::search::share::Share;
+use faultline_protocol::parameter::{Choice, Parameter};
+use faultline_scenario::Scenario;
+use faultline_scenario::link::Link;
+use faultline_scenario::run::Run;
+use faultline_search::fault_injection::{FaultInjectionReport, SearchRequest, SearchStatus, StopCondition};
+use faultline_search::random_walk::{Exploring, STEPS_MAX, Search, SearchParameters, walks};
+use faultline_search::share::Share;
 use length::length;
 
 const PROTOCOLS: [&str; 3] = ["paxos", "multi-paxos", "raft"];

@@ -11,9 +11,6 @@ use faultline_sim::trace::NodeId;
 use serde::Serialize;
 use std::fmt;
 
-#[doc(hidden)]
-pub use crate::deprecated::guarantees::*;
-
 /// The register's initial value.
 pub const INITIAL: u32 = 0;
 

@@ -25,9 +25,6 @@ pub use specification::{
 pub use specification::{Register, RegisterAnswer, RegisterCall};
 pub use view::{Clients, NamedClients, history_view, short, shown};
 
-#[doc(hidden)]
-pub use crate::deprecated::linearizable::*;
-
 use search::{Interval, NEVER, Object, Options, Outcome, Problem};
 use std::collections::BTreeMap;
 use std::fmt::Debug;

@@ -18,9 +18,6 @@ pub use order::{Ordered, apart};
 pub use reduction::Asymmetry;
 pub use state::WorldState;
 
-#[doc(hidden)]
-pub use crate::deprecated::worlds::*;
-
 use super::property::Property;
 use faultline_sim::interned::Outline;
 use faultline_sim::partitions::{self, Sides};
@@ -33,9 +30,6 @@ use faultline_sim::world::{Action, World};
 use memo::Memo;
 use state::StateStore;
 use std::sync::Mutex;
-
-#[doc(hidden)]
-pub use crate::deprecated::state_space::*;
 
 /// The untimed state space of a protocol.
 pub struct StateSpace {

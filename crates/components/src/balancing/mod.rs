@@ -25,9 +25,6 @@ pub use algorithms::{Algorithm, Picker, Settings};
 pub use fleet::{Fleet, Provider};
 pub use ring::Ring;
 
-#[doc(hidden)]
-pub use crate::deprecated::balancing::*;
-
 /// A provider's index in its fleet.
 pub type Index = u16;
 

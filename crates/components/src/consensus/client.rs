@@ -9,9 +9,6 @@ use std::marker::PhantomData;
 
 const NUMBERING: Numbering = Numbering::per_millisecond(100);
 
-#[doc(hidden)]
-pub use crate::deprecated::consensus_client::*;
-
 /// A server's response to a client.
 #[derive(Clone, Copy, Debug)]
 pub enum Response {

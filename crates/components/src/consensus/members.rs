@@ -7,9 +7,6 @@ use faultline_protocol::prelude::*;
 use faultline_sim::network::NodeSet;
 use std::fmt;
 
-#[doc(hidden)]
-pub use crate::deprecated::consensus_members::*;
-
 /// The custom fault that starts a membership change at the leader.
 pub const fn custom_fault(arguments: &'static [Argument]) -> CustomFault {
     CustomFault {
@@ -57,9 +54,6 @@ pub enum MembershipChange {
     Learn(NodeId),
     Leave(NodeId),
 }
-
-#[doc(hidden)]
-pub use MembershipChange as Change;
 
 /// The reason that a change is rejected.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

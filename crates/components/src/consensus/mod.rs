@@ -16,8 +16,6 @@ pub mod voters;
 pub mod write_once;
 
 pub use counter::{Counter, Request};
-#[doc(hidden)]
-pub use members::Change;
 pub use members::{Members, MembershipChange, Refusal};
 pub use number::Number;
 pub use voters::{Tally, Voters};

@@ -2,9 +2,6 @@
 
 use faultline_protocol::prelude::*;
 
-#[doc(hidden)]
-pub use crate::deprecated::consensus_parameters::*;
-
 /// The one-way network latency.
 pub const LATENCY: Setting<Span> = time("latency", Span::micros(10)..=DURATION_MAX, Span::millis(10))
     .named("Network latency", "网络延迟")

@@ -7,9 +7,6 @@ use faultline_sim::name::MessageName;
 use faultline_sim::sorted::SortedMap;
 use faultline_sim::trace::{StepIndex, Trace};
 
-#[doc(hidden)]
-pub use crate::deprecated::consensus_requests::*;
-
 /// A request, from its first attempt at any server to its first response.
 #[derive(Clone, Copy, Debug)]
 pub struct TrackedRequest<C, A> {

@@ -14,9 +14,6 @@ mod tests;
 
 pub use server::{Commit, Log, Message, PRUNE, Query, Response, Server, unread};
 
-#[doc(hidden)]
-pub use crate::deprecated::store::*;
-
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::{SortedMap, map_of};
 use std::fmt::Debug;

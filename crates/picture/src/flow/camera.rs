@@ -3,9 +3,6 @@
 
 use super::flow_layout::{LEAD_PX, TRAIL_PX};
 
-#[doc(hidden)]
-pub use crate::deprecated::flow_camera::*;
-
 /// How far past the playhead marks are drawn, so that those at its instant are not clipped.
 pub const NIB_PX: f64 = 8.0;
 /// How far past the playhead a label may start: enough for an arrow that has just left.

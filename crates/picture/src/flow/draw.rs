@@ -9,9 +9,6 @@ use faultline_protocol::card::BandKind;
 use faultline_sim::payload::{Outcome, Tone};
 use faultline_sim::trace::NodeId;
 
-#[doc(hidden)]
-pub use crate::deprecated::flow_draw::*;
-
 /// A mark as paths.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Drawn {

@@ -16,9 +16,6 @@ use faultline_sim::sorted::sort_by;
 use faultline_sim::trace::{EventIndex, MessageIndex, NodeId, StepKind};
 use faultline_text::Language;
 
-#[doc(hidden)]
-pub use crate::deprecated::flow_layout::*;
-
 /// The length of a page of labels, in pixels along the axis. Labels never cross a page's edges, so pages are placed
 /// independently. A run up to [`SINGLE_PAGE_PX_MAX`] is one page.
 pub const PAGE_PX: f64 = 960.0;

@@ -2,9 +2,6 @@
 
 use faultline_sim::trace::NodeId;
 
-#[doc(hidden)]
-pub use crate::deprecated::flow_lanes::*;
-
 /// The direction of time.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Orientation {

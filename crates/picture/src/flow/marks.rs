@@ -7,9 +7,6 @@ use faultline_sim::show::ConditionKind;
 use faultline_sim::time::Span;
 use faultline_sim::trace::{EventIndex, FaultIndex, Loss, MessageIndex, NodeId};
 
-#[doc(hidden)]
-pub use crate::deprecated::flow_marks::*;
-
 /// The object that a click on a mark selects.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Target {

@@ -28,8 +28,6 @@ pub mod unfolded;
 mod walls;
 pub mod words;
 
-#[doc(hidden)]
-pub use crate::deprecated::{flow::*, flow_layout::*};
 pub use flow_layout::FlowLayout;
 pub use lanes::{Area, Geometry, Orientation, Point};
 pub use layout::{Layers, Layout};

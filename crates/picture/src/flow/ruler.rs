@@ -10,9 +10,6 @@ use faultline_scenario::words::instant;
 use faultline_sim::sorted::sort_by;
 use faultline_sim::time::Instant;
 
-#[doc(hidden)]
-pub use crate::deprecated::flow_ruler::*;
-
 /// The height of the ruler.
 pub const RULER_RIGHT_PX: f64 = 26.0;
 /// How much of the ruler the playhead's time covers on either side.

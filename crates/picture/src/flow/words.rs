@@ -8,9 +8,6 @@ use faultline_sim::name::MessageName;
 use faultline_sim::time::Span;
 use faultline_text::{Language, Text, say};
 
-#[doc(hidden)]
-pub use crate::deprecated::flow_words::*;
-
 impl MarkKind {
     /// The name of the mark.
     pub fn word(self) -> Text {

@@ -30,9 +30,6 @@ pub use overview::{OVERVIEW_HEIGHT, overview, overview_faults};
 pub use svg::write;
 pub use window::Window;
 
-#[doc(hidden)]
-pub use crate::deprecated::history::*;
-
 use super::text_metrics;
 use faultline_sim::show::{Contradiction, Explained, History};
 use faultline_sim::trace::NodeId;

@@ -21,9 +21,6 @@ pub use quorums::{Handle, QuorumLine, Turn, ViolationMarker};
 pub use rows::{Bar, BarStyle, Cell, EntryChange, EntryColour, Row};
 pub use svg::write;
 
-#[doc(hidden)]
-pub use crate::deprecated::log::*;
-
 use super::text_metrics;
 use faultline_sim::show::Logs;
 use faultline_sim::time::Instant;

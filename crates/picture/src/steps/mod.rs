@@ -15,8 +15,6 @@ pub(crate) mod strip;
 mod tags;
 pub(crate) mod verdict;
 
-#[doc(hidden)]
-pub use crate::deprecated::steps::figure;
 pub use strip::Strip;
 
 use crate::svg::moved;

@@ -9,11 +9,7 @@
 //! The protocol's `mod.rs` describes the problem and implements `Definition`, and `CONTRIBUTING.md` lists the other
 //! files. [`PROTOCOLS`] lists it for the catalogue.
 
-// Derived code names `::faultline::derived`.
-extern crate faultline_protocol as faultline;
-
 pub mod comparison;
-mod deprecated;
 pub mod load_balancer;
 
 faultline_protocol::family![load_balancer::LoadBalancer,];

@@ -11,12 +11,8 @@
 //! Each protocol is a folder, whose `mod.rs` describes the problem and implements `Definition`. `CONTRIBUTING.md` lists
 //! the other files. [`PROTOCOLS`] lists the protocols for the catalogue.
 
-// Derived code names `::faultline::derived`.
-extern crate faultline_protocol as faultline;
-
 pub mod cache_beside_database;
 pub mod cache_under_load;
-mod deprecated;
 
 faultline_protocol::family![cache_beside_database::CacheBesideDatabase, cache_under_load::CacheUnderLoad,];
 

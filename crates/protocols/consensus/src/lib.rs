@@ -13,12 +13,8 @@
 //! Each protocol is a folder, whose `mod.rs` describes the problem and implements `Definition`. `CONTRIBUTING.md` lists
 //! the other files. [`PROTOCOLS`] lists the protocols for the catalogue.
 
-// Derived code names `::faultline::derived`.
-extern crate faultline_protocol as faultline;
-
 mod assumptions;
 pub mod comparison;
-mod deprecated;
 pub mod leaders;
 pub mod multi_paxos;
 pub mod paxos;

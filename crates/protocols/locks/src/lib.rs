@@ -16,12 +16,8 @@
 //! Each protocol is a folder, whose `mod.rs` describes the problem and implements `Definition`. `CONTRIBUTING.md` lists
 //! the other files. [`PROTOCOLS`] lists the protocols for the catalogue.
 
-// Derived code names `::faultline::derived`.
-extern crate faultline_protocol as faultline;
-
 pub mod comparison;
 pub mod components;
-mod deprecated;
 pub mod memcached_lock;
 pub mod redis_lock;
 pub mod redlock;

@@ -11,11 +11,7 @@
 //! Each protocol is a folder, whose `mod.rs` describes the problem and implements `Definition`. `CONTRIBUTING.md` lists
 //! the other files. [`PROTOCOLS`] lists the protocols for the catalogue.
 
-// Derived code names `::faultline::derived`.
-extern crate faultline_protocol as faultline;
-
 pub mod comparison;
-mod deprecated;
 pub mod idempotent_request;
 pub mod ordered_requests;
 mod show;

@@ -15,11 +15,7 @@
 //! Each protocol is a folder, whose `mod.rs` describes the problem and implements `Definition`. `CONTRIBUTING.md` lists
 //! the other files. [`PROTOCOLS`] lists the protocols for the catalogue.
 
-// Derived code names `::faultline::derived`.
-extern crate faultline_protocol as faultline;
-
 mod cards;
-mod deprecated;
 mod numbering;
 pub mod peak_shaving;
 pub mod resharding;

@@ -15,15 +15,11 @@
 //! Each protocol is a folder, whose `mod.rs` describes the problem and implements `Definition`. `CONTRIBUTING.md` lists
 //! the other files. [`PROTOCOLS`] lists the protocols for the catalogue.
 
-// Derived code names `::faultline::derived`.
-extern crate faultline_protocol as faultline;
-
 pub mod best_effort_notification;
 pub mod comparison;
 pub mod components;
 #[cfg(test)]
 mod condition_tests;
-mod deprecated;
 pub mod local_message_table;
 pub mod saga;
 #[cfg(test)]

@@ -27,9 +27,6 @@ mod trail;
 pub use endings::{End, Endings};
 pub use trail::{Before, Trail, injected_at};
 
-#[doc(hidden)]
-pub use crate::deprecated::next::*;
-
 use super::run::Run;
 use super::words::Words;
 use faultline_sim::driver::Choice;

@@ -4,8 +4,6 @@ mod input_error;
 pub mod marks;
 pub mod notices;
 
-#[doc(hidden)]
-pub use crate::deprecated::program::*;
 pub use input_error::InputError;
 
 use crate::Scenario;

@@ -121,9 +121,6 @@ pub struct NodeChange {
     pub is_routine: bool,
 }
 
-#[doc(hidden)]
-pub use NodeChange as Change;
-
 impl Story {
     pub(crate) fn of(run: &Run) -> Story {
         if run.is_empty() {

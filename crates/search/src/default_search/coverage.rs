@@ -111,25 +111,6 @@ impl Search {
     }
 }
 
-impl PropertyResult {
-    fn words(self) -> Text {
-        match self {
-            PropertyResult::NoViolationFound => Text::new("no violation found", "未发现反例"),
-            PropertyResult::Stopped => {
-                Text::new("inconclusive: the search stopped at a counterexample", "未判定：搜索在找到反例后停止")
-            }
-            PropertyResult::Undecided => {
-                Text::new("undecided: still pending at the end of some runs", "未判定：部分运行结束时，该性质仍未满足")
-            }
-            PropertyResult::ViolatedIfPermanent => {
-                Text::new("violated if a fault is permanent", "故障永不恢复时不成立")
-            }
-            PropertyResult::Violated => Text::new("violated", "被违反"),
-            PropertyResult::AlreadyViolated => Text::new("violated with no additional fault", "未注入额外故障即被违反"),
-        }
-    }
-}
-
 impl KindCoverage {
     fn words(&self) -> Text {
         let tried = grouped(self.tried);
@@ -146,13 +127,6 @@ impl Coverage {
 
     pub const UNREACHED: Text =
         Text::new("No run reached these lines, so they were not checked:", "以下代码行从未执行，因此没有得到检查：");
-
-    #[deprecated = "use `Report::verdicts` and `Coverage::sections`"]
-    pub fn table(&self) -> [(Text, Vec<(Text, Text)>); 3] {
-        let properties = self.properties.iter().map(|property| (property.title.clone(), property.result.words()));
-        let [faults, limits] = self.sections();
-        [(Text::new("Properties", "性质"), properties.collect()), faults, limits]
-    }
 
     /// What the timed runs covered: sections with a heading, and rows of a label and a value.
     pub fn sections(&self) -> [(Text, Vec<(Text, Text)>); 2] {

@@ -48,8 +48,6 @@ mod source;
 mod target;
 mod workload;
 
-#[doc(hidden)]
-pub use crate::deprecated::default_search::*;
 pub use coverage::{Coverage, KindCoverage, PropertyCoverage, PropertyResult};
 pub use report::{DefaultSearchReport, ExplainedCounterexample, Status};
 pub use request::{Options, Outage, OutageKind, Request, STEPS_DEFAULT};

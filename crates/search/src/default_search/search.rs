@@ -225,7 +225,6 @@ impl Search {
     }
 
     /// Runs only the sampler, with another seed, for the whole budget. It is public so that tests can try to refute proofs.
-    #[doc(hidden)]
     pub fn sample_only(mut self, seed: u64) -> crate::Verdicts {
         let sources = sources(&self.setup, &self.request);
         self.sampler = Sampler::new(&self.setup, &self.base, &sources, self.planner.scope, seed);
@@ -239,7 +238,6 @@ impl Search {
     }
 
     /// Draws and runs one sample, whatever has been found. It is public so that tests can compare runs with a proof's states.
-    #[doc(hidden)]
     pub fn next_sample(&mut self) -> &[Fault] {
         self.sample();
         &self.latest
@@ -257,7 +255,6 @@ impl Search {
 
     /// Checks a run with a one-way partition only as far as a node can hold its backlog, instead of leaving the
     /// properties unchecked. Every retry then arrives and none is acknowledged, so a correct design can pile up work too.
-    #[doc(hidden)]
     pub fn allow_one_way_backlog(&mut self) {
         self.allows_one_way_backlog = true;
     }

@@ -23,8 +23,6 @@ mod words;
 pub use crate::budget::{Allowance, Budget, FAULTS_IN_ALL_MAX, IN_ALL_DEFAULT};
 pub use crate::counterexample::Found;
 pub use reach::{Reach, Reached};
-#[doc(hidden)]
-pub use request::FaultInjectionReport as Report;
 pub use request::{BY_ORDER, Counterexample, FaultInjectionReport, SearchRequest};
 pub(crate) use request::{breakable, timed};
 pub use search::Search;
@@ -39,9 +37,6 @@ use faultline_sim::fault_kind::FaultKind;
 use faultline_sim::time::Instant;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
-
-#[doc(hidden)]
-pub use crate::deprecated::fault_injection::*;
 
 /// The parameters of a search.
 #[derive(Clone)]

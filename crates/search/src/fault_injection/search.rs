@@ -146,7 +146,6 @@ impl Search {
 
     /// For tests of the pruning by inactive timers, which `keeps_deadlines` turns off: the states that the search passes,
     /// apart from their timers' deadlines, and its steps. `None` if it takes too many.
-    #[doc(hidden)]
     pub fn reached_states(mut self, keeps_deadlines: bool, steps_max: u64) -> Option<(BTreeSet<u64>, u64)> {
         self.keeps_deadlines = keeps_deadlines;
         let mut states = BTreeSet::new();

@@ -14,8 +14,6 @@ mod search;
 mod steering;
 
 pub use assumed::assumed_faults;
-#[doc(hidden)]
-pub use report::ModelCheckReport as Report;
 pub use report::{ModelCheckReport, Verdict, VerdictSummary};
 pub use request::{Bounds, CheckRequest, ValidatedRequest};
 pub use rows::{discard_results_of_limits, left_out, verdicts};
@@ -38,9 +36,6 @@ use faultline_sim::time::Instant;
 use faultline_sim::topology::Topology;
 use faultline_text::Text;
 use faultline_text::say;
-
-#[doc(hidden)]
-pub use crate::deprecated::model_check::*;
 
 /// The run limit of the fallback fault search, used when steering does not reproduce a counterexample.
 const RUNS_MAX: u64 = 4_000;
@@ -186,7 +181,6 @@ fn left_down(faults: &[Fault]) -> u8 {
 }
 
 /// Replays an interleaving as a schedule. It is public only for tests.
-#[doc(hidden)]
 pub fn in_order(fault_free: &Scenario, order: &[Ordered], property: &'static Property) -> Option<Found> {
     let (faults, schedule) = apart(order);
     if faults.len() > FAULTS_MAX || schedule.actions.len() > SCHEDULE_MAX {

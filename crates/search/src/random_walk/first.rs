@@ -51,7 +51,6 @@ impl Exploring {
 
 /// The walks for a request. They start in the initial state and inject all faults themselves, so they do not apply
 /// mid-run or to a scenario with faults. It is public only for tests.
-#[doc(hidden)]
 pub fn walks(parameters: &fault_injection::SearchParameters, share: Share) -> Option<Search> {
     let fault_injection::SearchParameters { scenario, properties, aim, from, .. } = parameters;
     let is_initial = from.is_none_or(|from| from == Instant::START) && scenario.faults.is_empty();

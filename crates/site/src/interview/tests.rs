@@ -99,14 +99,10 @@ fn every_short_answer_is_short_and_has_key_terms() {
 }
 
 #[test]
-fn every_flashcard_has_its_own_key_and_the_released_ones_stay_on_the_path() {
+fn every_flashcard_has_its_own_key() {
     let keys: Vec<String> =
         chapters().flat_map(|chapter| chapter.follow_ups.iter().map(|asked| chapter.card_key(asked))).collect();
     assert_eq!(keys.iter().collect::<BTreeSet<_>>().len(), keys.len());
-
-    #[expect(deprecated)]
-    let released = faultline_chapters::INTERVIEW_PATH;
-    assert!(released.iter().all(|id| STOPS.iter().any(|stop| stop.id == *id)));
 }
 
 #[test]

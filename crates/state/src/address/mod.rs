@@ -21,9 +21,6 @@ use faultline_sim::time::Instant;
 use faultline_text::{Language, Text};
 use std::rc::Rc;
 
-#[doc(hidden)]
-pub use crate::deprecated::address::*;
-
 /// The protocols that this page knows.
 pub const CATALOGUE: Catalogue = Catalogue(faultline_catalogue::CATALOGUE);
 

@@ -6,9 +6,6 @@ use faultline_sim::fault::InjectionPoint;
 use faultline_sim::name::Anchor;
 use faultline_sim::trace::{EventIndex, NodeId, StepKind};
 
-#[doc(hidden)]
-pub use crate::deprecated::breaking_targets::*;
-
 /// The targets for keyboard input: the selection, or else the event at the playhead.
 pub fn selected(player: &PlayerState) -> Vec<Target> {
     let here = player.run.trace.event(player.cursor).node;

@@ -18,9 +18,6 @@ use faultline_text::say;
 use faultline_text::{Language, Text};
 use faultline_worker::work::{Task, TaskResult};
 
-#[doc(hidden)]
-pub use crate::deprecated::exploring_inquiry::*;
-
 /// A worker task and its context.
 #[derive(Clone)]
 pub struct SubmittedTask {

@@ -6,6 +6,3 @@ mod fix_checks;
 pub mod fixes;
 pub mod inquiry;
 pub mod saved_run;
-
-#[doc(hidden)]
-pub use crate::deprecated::exploring::*;

@@ -19,9 +19,6 @@ use faultline_text::say;
 use faultline_worker::work::TaskResult;
 use std::rc::Rc;
 
-#[doc(hidden)]
-pub use crate::deprecated::exploring_saved_run::*;
-
 /// The user's run, saved while a counterexample is shown.
 #[derive(Clone)]
 pub struct SavedRun {

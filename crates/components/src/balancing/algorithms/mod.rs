@@ -42,9 +42,6 @@ pub use shortest_response::ShortestResponse;
 pub use two_choices::TwoChoices;
 pub use weighted_random::WeightedRandom;
 
-#[doc(hidden)]
-pub use crate::deprecated::balancing_algorithms::*;
-
 use super::{Balancer, Fleet, Guarantee, Index, Request, Ring};
 use serde::Serialize;
 

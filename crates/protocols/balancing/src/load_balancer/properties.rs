@@ -11,9 +11,6 @@ use faultline_components::balancing::algorithms::capacity;
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedMap;
 
-#[doc(hidden)]
-pub use crate::deprecated::load_balancer_properties::*;
-
 /// The identifiers of the properties, as links and catalogue entries name them.
 pub mod property {
     use faultline_check::{PropertySpec, always, eventually, sometimes};

@@ -49,9 +49,6 @@ use reader::Reader;
 use settings::{SecondCache, Settings};
 use writer::Writer;
 
-#[doc(hidden)]
-pub use crate::deprecated::cache_beside_database::*;
-
 /// A data-centre SSD. Replication lag is modelled as link latency instead.
 const REPLICA_FSYNC: Span = Span::micros(500);
 

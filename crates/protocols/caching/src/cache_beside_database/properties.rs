@@ -6,9 +6,6 @@ use super::observer::{Served, StaleEntry, Times, now, position, price, stale_ent
 use super::reader::{Reader, Request};
 use faultline_protocol::prelude::*;
 
-#[doc(hidden)]
-pub use crate::deprecated::cache_beside_database_properties::*;
-
 pub mod property {
     use faultline_protocol::prelude::*;
 

@@ -3,9 +3,6 @@
 use super::settings::{FillFrom, Mistake, Settings};
 use faultline_protocol::prelude::*;
 
-#[doc(hidden)]
-pub use crate::deprecated::cache_beside_database_strategy::*;
-
 /// The strategy that keeps the cache consistent with the database.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choices)]
 pub enum Strategy {

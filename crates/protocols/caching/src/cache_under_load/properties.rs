@@ -10,9 +10,6 @@ use super::settings::{Capacity, Settings};
 use faultline_protocol::prelude::*;
 use std::collections::{BTreeMap, VecDeque};
 
-#[doc(hidden)]
-pub use crate::deprecated::cache_under_load_properties::*;
-
 pub mod property {
     use faultline_protocol::prelude::*;
 

@@ -6,9 +6,6 @@ use super::properties::property;
 use faultline_protocol::prelude::*;
 use faultline_sim::random::one_of;
 
-#[doc(hidden)]
-pub use crate::deprecated::cache_under_load_settings::*;
-
 /// One hop inside a data centre.
 pub const LATENCY: Span = Span::micros(250);
 

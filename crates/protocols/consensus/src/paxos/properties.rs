@@ -11,9 +11,6 @@ use faultline_sim::renaming;
 use faultline_sim::sorted::{SortedMap, SortedSet};
 use faultline_sim::trace::{Step, Trace};
 
-#[doc(hidden)]
-pub use crate::deprecated::paxos_properties::*;
-
 /// The properties, as mistakes and scenarios refer to them.
 pub mod property {
     use faultline_protocol::prelude::*;

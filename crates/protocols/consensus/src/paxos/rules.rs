@@ -2,8 +2,6 @@
 
 pub use faultline_components::consensus::Number;
 
-#[doc(hidden)]
-pub use crate::deprecated::paxos_rules::*;
 use faultline_protocol::prelude::*;
 use faultline_sim::renaming;
 use faultline_sim::sorted::{SortedMap, SortedSet};

@@ -132,7 +132,7 @@ fn servers(view: &View) -> impl Iterator<Item = (NodeId, Option<Option<Held>>)> 
 }
 
 fn held_at(server: &Server<Message>, view: &View, node: NodeId) -> Option<Held> {
-    let now = locking::clock(view, node).monotonic(view.step.at);
+    let now = faultline_components::timing::clock(view, node).monotonic(view.step.at);
     let hold = Hold::of_token(server.memory().peek(LOCK, now)?)?;
     Some(Held { hold, left: server.memory().left(LOCK, now) })
 }

@@ -12,9 +12,6 @@ use faultline_components::memcached::message::Message as Memcached;
 use faultline_components::memcached::{Command, Reply};
 use faultline_protocol::prelude::*;
 
-#[doc(hidden)]
-pub use crate::deprecated::memcached_lock_recipe::*;
-
 /// A message of this protocol.
 pub type Message = message::Message<AddState>;
 

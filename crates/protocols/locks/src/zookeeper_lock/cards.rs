@@ -6,11 +6,12 @@ use super::settings::{LOCK, Settings};
 use super::{ZooKeeperLock, current_leader, owner_of};
 use crate::components::locking::cards::{self, Grant};
 use crate::components::locking::stage::Stage;
-use crate::components::locking::{Hold, Probe, clock};
+use crate::components::locking::{Hold, Probe};
 use crate::components::zookeeper::server::Server;
 use crate::components::zookeeper::tree::Tree;
 use crate::components::zookeeper::{SessionId, sequence};
 use faultline_components::Word;
+use faultline_components::timing::clock;
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::sort_by_key;
 

@@ -185,7 +185,7 @@ impl Probe for ZooKeeperLock {
         let queue = tree.children(LOCK).filter_map(|path| Some((sequence(path)?, path)));
         let (_, first) = queue.min_by_key(|(number, _)| *number)?;
         let session = tree.stat(first)?.owner?;
-        let now = locking::clock(view, node).monotonic(view.step.at);
+        let now = faultline_components::timing::clock(view, node).monotonic(view.step.at);
         let left = server.session_ends(session).map(|ends| ends.since(now));
         Some(Held { hold: owner_of(tree, first)?, left })
     }

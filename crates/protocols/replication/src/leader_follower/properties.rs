@@ -8,9 +8,6 @@ use crate::components::register::{Verb, properties as register};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::{SortedMap, SortedSet};
 
-#[doc(hidden)]
-pub use crate::deprecated::leader_follower_properties::*;
-
 pub mod property {
     pub use crate::components::register::properties::{AVAILABLE, LINEARIZABLE, MONOTONIC_READS, READ_YOUR_WRITES};
     use faultline_protocol::prelude::*;

@@ -6,9 +6,6 @@ use faultline_components::timing::{FSYNC, LATENCY, LATENCY_MODEL, LatencyModel};
 use faultline_protocol::prelude::*;
 use faultline_sim::time::TIME_MAX_MICROS;
 
-#[doc(hidden)]
-pub use crate::deprecated::leader_follower_settings::*;
-
 settings! {
     pub struct Settings {
         /// The strategy.
@@ -204,12 +201,6 @@ impl Settings {
     /// Whether the primary falls back to asynchronous replication when no ACK arrives.
     pub(super) fn falls_back(&self) -> bool {
         self.way != SyncMode::Asynchronous && self.degrades
-    }
-
-    #[doc(hidden)]
-    #[deprecated(note = "monitoring never stops; use `has_monitor`")]
-    pub fn is_watched_at(&self, _time: LocalTime) -> bool {
-        self.has_monitor()
     }
 
     /// Whether the parameter can affect a run, given the others.

@@ -7,9 +7,6 @@ use super::value::{Item, Object, Update, Value};
 use crate::components::causality::{Dot, VersionVector};
 use faultline_protocol::prelude::*;
 
-#[doc(hidden)]
-pub use crate::deprecated::merging_replicas_history::*;
-
 /// An update with its unique dot.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct DottedUpdate {

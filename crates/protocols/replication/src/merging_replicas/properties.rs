@@ -7,9 +7,6 @@ use super::settings::display_name;
 use super::value::{Object, Value};
 use faultline_protocol::prelude::*;
 
-#[doc(hidden)]
-pub use crate::deprecated::merging_replicas_properties::*;
-
 /// The property names that mistakes and scenarios refer to.
 pub mod property {
     use faultline_protocol::prelude::*;

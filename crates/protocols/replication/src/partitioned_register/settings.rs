@@ -4,9 +4,6 @@ use crate::components::register::properties::LINEARIZABLE;
 use faultline_components::timing::{FSYNC, LATENCY, LATENCY_MODEL, LatencyModel};
 use faultline_protocol::prelude::*;
 
-#[doc(hidden)]
-pub use crate::deprecated::partitioned_register_settings::*;
-
 settings! {
     pub struct Settings {
         /// The strategy.

@@ -49,9 +49,6 @@ pub enum DiskChange {
     Emptied,
 }
 
-#[doc(hidden)]
-pub use DiskChange as Change;
-
 impl About for DiskChange {
     fn subject(&self) -> Subject {
         Subject::NONE

@@ -6,9 +6,6 @@ use crate::components::register;
 use faultline_components::carries;
 use faultline_protocol::prelude::*;
 
-#[doc(hidden)]
-pub use crate::deprecated::quorum_store_message::*;
-
 /// A message between a client and its coordinator.
 pub type ClientMessage = register::Message<VersionVector>;
 

@@ -12,9 +12,6 @@ use faultline_protocol::prelude::*;
 use faultline_sim::bookkeeping;
 use faultline_sim::sorted::SortedSet;
 
-#[doc(hidden)]
-pub use crate::deprecated::quorum_store_properties::*;
-
 pub mod property {
     use faultline_protocol::prelude::*;
 

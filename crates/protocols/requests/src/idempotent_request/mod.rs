@@ -52,9 +52,6 @@ use provider::Provider;
 use settings::{OnTimeout, Plan, Settings};
 use tables::Store;
 
-#[doc(hidden)]
-pub use crate::deprecated::idempotent_request::*;
-
 type Redis = redis::Server<Message>;
 
 /// The idempotent request protocol.

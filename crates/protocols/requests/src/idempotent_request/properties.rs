@@ -8,9 +8,6 @@ use faultline_protocol::prelude::*;
 use faultline_sim::sorted::{SortedMap, SortedSet};
 use std::cell::LazyCell;
 
-#[doc(hidden)]
-pub use crate::deprecated::idempotent_request_properties::*;
-
 pub mod property {
     use faultline_protocol::prelude::*;
 

@@ -2,9 +2,6 @@
 
 use faultline_protocol::prelude::*;
 
-#[doc(hidden)]
-pub use crate::deprecated::idempotent_request_strategy::*;
-
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choices)]
 pub enum Strategy {
     /// insert and charge in one transaction

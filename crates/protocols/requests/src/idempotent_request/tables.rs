@@ -6,9 +6,6 @@ use faultline_components::store::{self, Log, unread};
 use faultline_protocol::prelude::*;
 use std::fmt;
 
-#[doc(hidden)]
-pub use crate::deprecated::idempotent_request_tables::*;
-
 pub type Store = store::Server<Message, Row>;
 
 #[derive(Clone, Copy, Debug, Serialize)]

@@ -7,9 +7,6 @@ use faultline_components::store::Commit;
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::{SortedMap, SortedSet};
 
-#[doc(hidden)]
-pub use crate::deprecated::ordered_requests_properties::*;
-
 pub mod property {
     use faultline_protocol::prelude::*;
 

@@ -6,9 +6,6 @@ use faultline_components::broker::partitioned::server::Ownership;
 use faultline_components::timing::{FSYNC, LATENCY, LATENCY_MODEL, LatencyModel};
 use faultline_protocol::prelude::*;
 
-#[doc(hidden)]
-pub use crate::deprecated::ordered_requests_settings::*;
-
 pub const CLIENT: NodeId = NodeId(0);
 /// The router or the broker. It is followed by the instances, the database and, for locks, Redis.
 pub const FRONT: NodeId = NodeId(1);

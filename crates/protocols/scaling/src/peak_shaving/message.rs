@@ -3,9 +3,6 @@
 use faultline_components::load::Worker;
 use faultline_protocol::prelude::*;
 
-#[doc(hidden)]
-pub use crate::deprecated::peak_shaving_message::*;
-
 /// The ID of one request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub struct RequestId {

@@ -7,12 +7,7 @@ use super::tables::{Tables, Transaction};
 use faultline_protocol::prelude::*;
 use std::collections::BTreeSet;
 
-#[doc(hidden)]
-pub use crate::deprecated::peak_shaving_properties::*;
-
 pub mod property {
-    #[doc(hidden)]
-    pub use crate::deprecated::peak_shaving_properties_property::*;
 
     use faultline_protocol::prelude::*;
 

@@ -5,9 +5,6 @@ use faultline_components::timing::LATENCY;
 use faultline_protocol::prelude::*;
 use faultline_sim::time::TIME_MAX_MICROS;
 
-#[doc(hidden)]
-pub use crate::deprecated::peak_shaving_settings::*;
-
 /// The fsync latency of the broker and the database.
 pub const FSYNC: Span = Span::micros(500);
 

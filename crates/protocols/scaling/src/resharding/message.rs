@@ -171,9 +171,6 @@ pub enum ShardReport {
     Done,
 }
 
-#[doc(hidden)]
-pub use ShardReport as Report;
-
 /// Binlog changes, and the position after them.
 #[derive(Clone, Debug, Serialize)]
 pub struct Tail {

@@ -10,9 +10,6 @@ use faultline_sim::bookkeeping;
 use faultline_sim::sorted::{SortedMap, SortedSet};
 use std::sync::Arc;
 
-#[doc(hidden)]
-pub use crate::deprecated::resharding_properties::*;
-
 pub mod property {
     use faultline_protocol::prelude::*;
 

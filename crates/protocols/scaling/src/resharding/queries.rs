@@ -10,9 +10,6 @@ use faultline_protocol::prelude::*;
 use faultline_sim::sorted::sort_by_key;
 use std::sync::Arc;
 
-#[doc(hidden)]
-pub use crate::deprecated::resharding_queries::*;
-
 const PAGE_SIZE: u32 = 10;
 const ROWS_INSERTED: u32 = 3;
 

@@ -4,9 +4,6 @@ use super::properties::property;
 use faultline_components::timing::{FSYNC, LATENCY, LATENCY_MODEL, LatencyModel};
 use faultline_protocol::prelude::*;
 
-#[doc(hidden)]
-pub use crate::deprecated::resharding_settings::*;
-
 settings! {
     pub struct Settings {
         /// The strategy.

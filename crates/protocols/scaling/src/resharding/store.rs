@@ -4,9 +4,6 @@ use super::placement::{Epoch, Layout};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedMap;
 
-#[doc(hidden)]
-pub use crate::deprecated::resharding_store::*;
-
 /// A row's ID, from 1.
 pub type Key = u32;
 

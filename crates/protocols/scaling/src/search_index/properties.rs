@@ -12,9 +12,6 @@ use faultline_sim::bookkeeping;
 use faultline_sim::sorted::SortedSet;
 use faultline_sim::trace::Step;
 
-#[doc(hidden)]
-pub use crate::deprecated::search_index_properties::*;
-
 pub mod property {
     use faultline_protocol::prelude::*;
 

@@ -114,9 +114,6 @@ pub enum DocumentChange {
     Delete(Product),
 }
 
-#[doc(hidden)]
-pub use DocumentChange as Change;
-
 /// One node's view of the products and their category.
 #[derive(Clone, Debug, Serialize)]
 pub struct Products {

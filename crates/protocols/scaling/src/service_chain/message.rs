@@ -3,9 +3,6 @@
 use super::settings::{LATENCY, Mistake, ROUND_TRIP, Settings};
 use faultline_protocol::prelude::*;
 
-#[doc(hidden)]
-pub use crate::deprecated::service_chain_message::*;
-
 /// A call's ID, unique for its caller. Each attempt has its own.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub struct CallId {

@@ -9,9 +9,6 @@ use super::users::Users;
 use faultline_protocol::prelude::*;
 use std::collections::{BTreeMap, BTreeSet};
 
-#[doc(hidden)]
-pub use crate::deprecated::service_chain_properties::*;
-
 pub mod property {
     use faultline_protocol::prelude::*;
 

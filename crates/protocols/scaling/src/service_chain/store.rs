@@ -7,9 +7,6 @@ use faultline_components::load::Pool;
 use faultline_protocol::prelude::*;
 use faultline_sim::role::Turn as RoleTurn;
 
-#[doc(hidden)]
-pub use crate::deprecated::service_chain_store::*;
-
 type Turn<'a> = RoleTurn<'a, Store>;
 
 /// The custom fault that makes it queue calls but execute none, for a number of milliseconds.

@@ -10,9 +10,6 @@ use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedMap;
 use std::collections::BTreeMap;
 
-#[doc(hidden)]
-pub use crate::deprecated::unique_ids_properties::*;
-
 pub mod property {
     use faultline_protocol::prelude::*;
 

@@ -5,9 +5,6 @@ use super::shards::CHECKED_FROM_MEAN;
 use super::snowflake::SEQUENCES;
 use faultline_protocol::prelude::*;
 
-#[doc(hidden)]
-pub use crate::deprecated::unique_ids_settings::*;
-
 /// The time of the first request, by which every generator has started.
 pub const FIRST_REQUEST: Span = Span::millis(10);
 /// The maximum segment length.

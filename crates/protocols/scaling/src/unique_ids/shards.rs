@@ -6,9 +6,6 @@ use super::snowflake::SEQUENCES;
 use faultline_protocol::prelude::*;
 use std::iter::successors;
 
-#[doc(hidden)]
-pub use crate::deprecated::unique_ids_shards::*;
-
 /// From this mean per shard, a uniform distribution almost never gives one shard twice the mean.
 pub const CHECKED_FROM_MEAN: u32 = 25;
 

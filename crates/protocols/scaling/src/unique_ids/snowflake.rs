@@ -4,9 +4,6 @@ use super::settings::{Mistake, Settings, Strategy};
 use faultline_protocol::prelude::*;
 use std::fmt;
 
-#[doc(hidden)]
-pub use crate::deprecated::unique_ids_snowflake::*;
-
 const SEQUENCE_BITS: u32 = 12;
 const WORKER_BITS: u32 = 10;
 /// How many IDs a worker has for each millisecond.

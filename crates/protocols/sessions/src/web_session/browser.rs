@@ -8,9 +8,6 @@ use faultline_sim::random::one_of;
 use faultline_sim::role::Turn as RoleTurn;
 use faultline_sim::sorted::{SortedMap, SortedSet};
 
-#[doc(hidden)]
-pub use crate::deprecated::web_session_browser::Standing;
-
 type Turn<'a> = RoleTurn<'a, Browser>;
 
 /// The delay between consecutive users' logins.

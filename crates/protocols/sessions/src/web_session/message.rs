@@ -4,9 +4,6 @@ use super::session::{Cookie, Session, SessionId};
 use faultline_components::{carries, redis};
 use faultline_protocol::prelude::*;
 
-#[doc(hidden)]
-pub use crate::deprecated::web_session_message::*;
-
 /// The action that a request performs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Named)]
 #[about]

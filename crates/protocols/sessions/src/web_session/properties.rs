@@ -9,9 +9,6 @@ use faultline_components::redis;
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::{SortedMap, SortedSet};
 
-#[doc(hidden)]
-pub use crate::deprecated::web_session_properties::*;
-
 /// The properties' IDs and wording.
 pub mod property {
     use faultline_check::{PropertySpec, always, eventually};

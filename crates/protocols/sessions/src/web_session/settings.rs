@@ -6,9 +6,6 @@ use faultline_components::balancing::{Algorithm, Picker, Settings as Tuning};
 use faultline_components::redis::log::Persistence;
 use faultline_protocol::prelude::*;
 
-#[doc(hidden)]
-pub use crate::deprecated::web_session_settings::*;
-
 pub const USERS_MAX: u32 = 6;
 pub const SERVERS_MAX: u32 = 4;
 pub const STANDBY_MAX: u32 = 2;

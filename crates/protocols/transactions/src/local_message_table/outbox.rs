@@ -54,9 +54,6 @@ pub enum OutboxUpdate {
     Rejected { transaction: Transaction },
 }
 
-#[doc(hidden)]
-pub use OutboxUpdate as Change;
-
 /// The outbox.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Outbox {

@@ -5,9 +5,6 @@ use crate::components::database::Transaction;
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedMap;
 
-#[doc(hidden)]
-pub use crate::deprecated::saga_log::*;
-
 /// The orchestrator's log record.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Named)]
 pub enum Record {

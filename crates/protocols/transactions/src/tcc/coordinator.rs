@@ -17,9 +17,6 @@ use crate::components::database::Transaction;
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::{SortedMap, SortedSet};
 
-#[doc(hidden)]
-pub use crate::deprecated::tcc_coordinator::*;
-
 /// Primary or standby.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Rank {

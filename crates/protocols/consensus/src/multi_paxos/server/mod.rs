@@ -8,9 +8,6 @@ mod reads;
 
 pub use leadership::{Candidacy, Leadership};
 
-#[doc(hidden)]
-pub use crate::deprecated::multi_paxos_server::Standing;
-
 use super::groups::Groups;
 use super::log::{Command, Disk, Record, Snapshot};
 use super::message::{Message, Timer};

@@ -10,9 +10,6 @@ pub use election::is_up_to_date;
 pub use leadership::{Follower, Leadership};
 pub use replication::committed;
 
-#[doc(hidden)]
-pub use crate::deprecated::raft_server::{Standing, *};
-
 use super::figures;
 use super::log::{Command, Disk, EntryId, Record, Snapshot};
 use super::message::{Message, Timer};

@@ -5,7 +5,8 @@ use super::counter::Counter;
 use super::recipe::Recipe;
 use super::resource::{History, Resource};
 use super::stage::{Holding, Stage};
-use super::{Held, Hold, clock};
+use super::{Held, Hold};
+use faultline_components::timing::clock;
 use faultline_protocol::prelude::*;
 use faultline_sim::trace::StretchKind;
 

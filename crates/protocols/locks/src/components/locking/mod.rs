@@ -27,22 +27,15 @@ pub mod recipe;
 pub mod redis_cards;
 pub mod redis_key;
 pub mod resource;
-#[deprecated = "scenarios are declared in each protocol's scenarios.toml"]
-pub mod scenarios;
 pub mod stage;
 pub mod terms;
 pub mod topology;
 
-#[doc(hidden)]
-pub use faultline_components::timing::clock;
-
 use client::Client;
 use faultline_components::Word;
+use faultline_components::timing::clock;
 use faultline_protocol::prelude::*;
 use recipe::Recipe;
-
-#[doc(hidden)]
-pub use crate::deprecated::locking::*;
 
 /// The maximum number of clients.
 pub const CLIENTS_MAX: u8 = 6;

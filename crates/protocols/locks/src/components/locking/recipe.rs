@@ -12,8 +12,6 @@ pub trait Recipe: Clone + Debug + Serialize + Send + Sync + Sized + 'static {
     type Service: Named;
     type Timer: Named;
     type Settings: Clone + Send + Sync + 'static;
-    #[deprecated = "it has no effect; remove it"]
-    const TIMERS: &'static [&'static str] = &[];
 
     /// The workload that the settings describe.
     fn load(settings: &Self::Settings) -> Load;

@@ -1,16 +1,17 @@
 //! The card of a Redis server that stores a lock, and the labels of its messages.
 
+use super::Held;
 use super::cards::{Grant, key_server};
 use super::labels::{explained, owner};
 use super::message::Message;
 use super::recipe::Recipe;
 use super::redis_key::{self, LOCK};
-use super::{Held, clock};
 use faultline_components::redis::log::{Persistence, Record};
 use faultline_components::redis::message::Message as Redis;
 use faultline_components::redis::script::Script;
 use faultline_components::redis::server::Server;
 use faultline_components::redis::{Command, Keys, Reply, Value};
+use faultline_components::timing::clock;
 use faultline_protocol::prelude::*;
 
 /// The keys of the Redis at a node; while it is down, those on its disk.

@@ -3,13 +3,14 @@
 use super::message::Message;
 use super::narration::Event;
 use super::recipe::Recipe;
-use super::{Held, Hold, clock};
+use super::{Held, Hold};
 use faultline_components::Carries;
 use faultline_components::Word;
 use faultline_components::redis::message::Message as Redis;
 use faultline_components::redis::script::Script;
 use faultline_components::redis::server::Server;
 use faultline_components::redis::{Command, Entry, Reply, Value};
+use faultline_components::timing::clock;
 use faultline_protocol::prelude::*;
 use faultline_sim::node::Node;
 use std::sync::Arc;

@@ -11,9 +11,6 @@ use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedSet;
 use std::collections::VecDeque;
 
-#[doc(hidden)]
-pub use crate::deprecated::zookeeper_client::*;
-
 /// The maximum reconnect delay.
 const RECONNECT_MAX: Span = Span::seconds(1);
 /// The maximum ping interval (`MAX_SEND_PING_INTERVAL`).

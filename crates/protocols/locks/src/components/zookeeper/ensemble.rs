@@ -11,9 +11,6 @@ use super::{SessionId, Zxid};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::{SortedMap, SortedSet};
 
-#[doc(hidden)]
-pub use crate::deprecated::zookeeper_ensemble::Place;
-
 /// How long a server waits for a better candidate once a quorum agrees, and before it first repeats its vote
 /// (`finalizeWait` in `FastLeaderElection`).
 pub const FINALIZE_WAIT: Span = Span::millis(200);

@@ -5,9 +5,6 @@ use super::watches::Watched;
 use super::{Error, Event, Request, Response, SessionId, Word, Zxid};
 use faultline_protocol::prelude::*;
 
-#[doc(hidden)]
-pub use crate::deprecated::zookeeper_message::*;
-
 /// A message. Clients number their connections, and both sides ignore messages from a closed one.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub enum Message {

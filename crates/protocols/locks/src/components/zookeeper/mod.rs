@@ -25,9 +25,6 @@ use faultline_components::Word;
 use faultline_protocol::prelude::*;
 use std::fmt;
 
-#[doc(hidden)]
-pub use crate::deprecated::zookeeper::*;
-
 /// The base time unit (`tickTime`) for heartbeats and session timeout limits.
 pub const TICK: Span = Span::seconds(2);
 /// How many ticks a follower has to find and follow its leader (`initLimit`).

@@ -4,9 +4,6 @@ use super::{CreateMode, Error, Request, Response, SessionId, Stat, Word, Zxid, n
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedMap;
 
-#[doc(hidden)]
-pub use crate::deprecated::zookeeper_tree::*;
-
 /// A transaction: a request that the leader has validated and made deterministic.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub enum TreeChange {
@@ -34,9 +31,6 @@ pub enum TreeChange {
     /// A no-op that orders a rejected request.
     Refuse(Error),
 }
-
-#[doc(hidden)]
-pub use TreeChange as Change;
 
 /// A change to a znode, which triggers watches.
 #[derive(Clone, Debug, PartialEq, Eq)]

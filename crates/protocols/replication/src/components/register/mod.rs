@@ -20,6 +20,4 @@ pub use measures::{measures, timeline};
 pub use message::{CarriesRegister, Message, Session, Timer, Verb};
 pub use order::WriteOrder;
 
-#[doc(hidden)]
-pub use crate::deprecated::register::*;
 pub use plan::{Load, Plan, Planned, When};

@@ -16,9 +16,6 @@ use faultline_sim::sorted::SortedMap;
 use std::collections::VecDeque;
 use std::mem::take;
 
-#[doc(hidden)]
-pub use crate::deprecated::quorum_store_server::*;
-
 /// The keys of the custom faults.
 pub const RUN_REPAIR: &str = "run-repair";
 pub const LOSE_DISK: &str = "lose-disk";

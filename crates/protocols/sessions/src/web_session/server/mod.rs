@@ -11,9 +11,6 @@ pub use memory::{LocalSession, ReplicaRole};
 pub use store::{COMMANDS_OF_A_REQUEST, DENIED, key_of};
 pub use token::Keys;
 
-#[doc(hidden)]
-pub use crate::deprecated::web_session_server::*;
-
 use super::message::{Action, HttpRequest, HttpResponse, Located, Message, Page, Peer, ServerTimer, SetCookie};
 use super::session::{Cookie, Holds, Session, SessionId};
 use super::settings::{Mistake, Routing, Settings, Storage};

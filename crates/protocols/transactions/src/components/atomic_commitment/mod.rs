@@ -17,9 +17,6 @@ use super::database::{Database, Stored, Transaction};
 use faultline_protocol::prelude::*;
 use monitors::*;
 
-#[doc(hidden)]
-pub use crate::deprecated::atomic_commitment::*;
-
 /// The node IDs that links use: the client, the coordinator, then the participants.
 pub const NAMES: [&str; 10] = ["cl", "c", "p1", "p2", "p3", "p4", "p5", "p6", "p7", "p8"];
 /// The client's node.

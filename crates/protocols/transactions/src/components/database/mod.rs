@@ -19,9 +19,6 @@ mod tests;
 pub use memory::{Database, Resumed, TransactionState, Writing};
 pub use stored::Stored;
 
-#[doc(hidden)]
-pub use crate::deprecated::database::Standing;
-
 use faultline_protocol::prelude::*;
 use std::fmt;
 
@@ -59,9 +56,6 @@ pub struct RowDelta {
     pub row: RowNumber,
     pub by: i64,
 }
-
-#[doc(hidden)]
-pub use RowDelta as Change;
 
 /// A row's value before (undo) and after (redo) a transaction's write.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]

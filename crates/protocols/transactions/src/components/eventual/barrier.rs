@@ -12,9 +12,6 @@ use crate::components::database::Transaction;
 use faultline_sim::sorted::SortedMap;
 use serde::Serialize;
 
-#[doc(hidden)]
-pub use crate::deprecated::eventual_barrier::*;
-
 /// A row of the barrier table.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Row {

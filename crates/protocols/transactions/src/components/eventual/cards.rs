@@ -6,9 +6,6 @@ use crate::components::business::Business;
 use crate::components::order_cards::{flagged, joined};
 use faultline_protocol::prelude::*;
 
-#[doc(hidden)]
-pub use crate::deprecated::eventual_cards::*;
-
 /// The books of the service of that number, from 1.
 pub struct ServiceData<'a> {
     pub business: Business,

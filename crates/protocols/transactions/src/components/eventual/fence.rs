@@ -9,9 +9,6 @@
 use super::service_rows::Operation;
 use serde::Serialize;
 
-#[doc(hidden)]
-pub use crate::deprecated::eventual_fence::*;
-
 /// A branch's status in the fence table; Seata's codes are 1 to 4.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub enum Status {

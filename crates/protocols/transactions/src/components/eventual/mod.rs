@@ -20,26 +20,16 @@ pub use ledger::{Account, InTransit, barrier_journal, panel};
 pub use monitors::Reader;
 pub use service_rows::{Levels, Operation, Posting, ServiceRows, Written};
 
-#[doc(hidden)]
-pub use crate::deprecated::eventual_service_rows::*;
-
 use super::business::Business;
 use super::database::{Schema, Transaction};
 use faultline_protocol::prelude::*;
 use monitors::*;
-
-#[doc(hidden)]
-pub use crate::deprecated::eventual::*;
 
 /// The monitors' view of a protocol, after one step.
 pub trait Probe: 'static {
     /// A node's durable rows, if it has any. The first two such nodes are Stock and Payments.
     #[doc(alias = "rows")]
     fn books<'a>(view: &View<'a>, node: NodeId) -> Option<&'a ServiceRows>;
-    #[deprecated(note = "sentences name a service with `service_name`")]
-    fn name(_view: &View, _node: NodeId) -> &'static str {
-        "?"
-    }
     /// For a running client, its first order without a result, if any. `None` for other nodes.
     fn unanswered(view: &View, node: NodeId) -> Option<Option<Transaction>>;
 }

@@ -10,9 +10,6 @@ use faultline_sim::sorted::SortedMap;
 use serde::Serialize;
 use std::collections::VecDeque;
 
-#[doc(hidden)]
-pub use crate::deprecated::eventual_service_rows::*;
-
 /// What a service does for an order, each time in one local transaction. The names are dtm's.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub enum Operation {

@@ -26,9 +26,6 @@ use super::ranges::Ranges;
 use faultline_components::broker::{self, Body};
 use faultline_protocol::prelude::*;
 
-#[doc(hidden)]
-pub use crate::deprecated::messaging::*;
-
 /// The client, in every topology.
 pub const CLIENT: NodeId = NodeId(0);
 /// The sender's database: Stock.

@@ -14,9 +14,6 @@ use faultline_components::broker::{self, Entry};
 use faultline_protocol::prelude::*;
 use std::fmt::Display;
 
-#[doc(hidden)]
-pub use crate::deprecated::messaging_narration::*;
-
 /// The fallback narration for clients, brokers and receivers' writes.
 pub fn narrate<M: Carries<Brokered<Event>>>(context: &EventContext) -> Option<Text> {
     match context.step().kind {

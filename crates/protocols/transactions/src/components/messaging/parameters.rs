@@ -7,9 +7,6 @@ use faultline_protocol::prelude::*;
 
 pub use shared::{AT_ONCE, FSYNC, LATENCY, LATENCY_MODEL, LatencyModel, ORDERS, ROWS, STOCK};
 
-#[deprecated = "use `faultline_protocol::setting::DURATION_MAX`"]
-pub const TIME_MAX: Span = DURATION_MAX;
-
 /// The service that refuses orders.
 pub const REFUSE: Setting<Refuser> = choice("refuse")
     .named("Rejecting service", "拒绝方")

@@ -10,10 +10,6 @@ use faultline_components::Carries;
 use faultline_components::broker::{self, server::Server};
 use faultline_protocol::prelude::*;
 
-#[doc(hidden)]
-#[expect(deprecated)]
-pub use crate::deprecated::messaging_show::{Look, Place};
-
 /// Read access to a run's nodes: a monitor's view, or a world.
 pub trait NodeAccess {
     /// The node's volatile state (none while it is down) and its disk, if it runs that role.

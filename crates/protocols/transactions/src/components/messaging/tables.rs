@@ -9,9 +9,6 @@ use crate::components::eventual::{Operation, Posting, ServiceRows};
 use crate::components::ranges::Ranges;
 use faultline_protocol::prelude::*;
 
-#[doc(hidden)]
-pub use crate::deprecated::messaging_tables::*;
-
 /// A log record. `R` is an update of the message table.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Named)]
 pub enum Record<R: Named> {
