@@ -30,7 +30,8 @@ fn search(link: &str, faults: &str, share: Share) {
     let catalogue = Catalogue(PROTOCOLS);
     let start = Instant::now();
     let link = Link::read(link, catalogue).expect("a valid link");
-    let request = SearchRequest { faults: faults.to_owned(), aim: StopCondition::Each, ..SearchRequest::of(&link) };
+    let request =
+        SearchRequest { faults: faults.to_owned(), stop_condition: StopCondition::Each, ..SearchRequest::of(&link) };
     let (progress, _) = Search::new(request.parameters(catalogue).expect("a valid request").shared(share)).finish();
     let nanos = fs::read_to_string("/proc/self/schedstat").ok().and_then(|text| text.split(' ').next()?.parse().ok());
     println!("{} {}", progress.runs, nanos.unwrap_or(start.elapsed().as_nanos()) / 1_000_000);

@@ -17,9 +17,9 @@ use std::time::Instant;
 
 /// A link, its timer rule and its faults. All of its properties are checked, unless one is named.
 const WORKLOADS: [(&str, TimerRule, &str, Option<&str>); 4] = [
-    ("1/raft", TimerRule::Patient, "", None),
-    ("1/paxos", TimerRule::Patient, "crash=1,drop=1", None),
-    ("1/2pc", TimerRule::Patient, "crash=1,restart=1,drop=1", None),
+    ("1/raft", TimerRule::WhenIdle, "", None),
+    ("1/paxos", TimerRule::WhenIdle, "crash=1,drop=1", None),
+    ("1/2pc", TimerRule::WhenIdle, "crash=1,restart=1,drop=1", None),
     ("1/cache-beside-database?way=delete-twice&writers=2&cached=off", TimerRule::Any, "", Some("cache-agrees")),
 ];
 const STATES: u32 = 100_000;

@@ -49,7 +49,7 @@ fn png_and_gif_exports_embed_their_link() {
         );
         assert!(file.starts_with(signature) && file.len() > 5_000, "{format}: {} bytes", file.len());
         let link = faultline_export::carrier::read(&file, catalogue()).expect("the file carries its link");
-        assert_eq!(link.entry.map(|entry| entry.id), Some("2pc-all-yes"));
+        assert_eq!(link.scenario_spec.map(|entry| entry.id), Some("2pc-all-yes"));
     }
 }
 
@@ -71,7 +71,7 @@ fn list_and_run_support_an_external_protocol() {
         .map(|entry| entry["family"].as_str().unwrap())
         .collect();
     assert!(families.len() > 5 && families.iter().all(|family| *family == "locks"));
-    for entry in lease::Lease.entries() {
+    for entry in lease::Lease.scenarios() {
         let (code, out, err) = cli(&["run", entry.id, "--json"]);
         let expected = if out.contains(r#""verdict":"violated""#) { VIOLATED } else { FINE };
         assert_eq!((code, err.as_str()), (expected, ""), "{}", entry.id);

@@ -112,16 +112,16 @@ pub fn App() -> Html {
     });
     let notice = use_notice(&app);
     let help = use_help(&app);
-    let page = match &state.place {
+    let page = match &state.route {
         Route::Front => front(&app),
         Route::Scenario => html! { <ScenarioPage app={app.clone()} /> },
         Route::Comparison(comparison) => {
             html! { <ComparisonPage app={app.clone()} comparison={*comparison} /> }
         }
         Route::Shop(design) => shop::page(&app, design),
-        Route::History(_) if state.place.sql_query().is_some() => html! { <SqlPage app={app.clone()} /> },
+        Route::History(_) if state.route.sql_query().is_some() => html! { <SqlPage app={app.clone()} /> },
         Route::History(packed) => history::page(&app, packed),
-        Route::Trouble { .. } => html! { <BadLinkPage app={app.clone()} /> },
+        Route::InvalidLink { .. } => html! { <BadLinkPage app={app.clone()} /> },
     };
     if state.stage.is_some() {
         return html! { <><Presenting {app} />{ notice }</> };
@@ -170,13 +170,13 @@ pub fn visit(dispatcher: Dispatcher, fragment: String) {
 /// The document title.
 fn title(state: &State) -> String {
     let name = words::FAULTLINE.in_language(state.language).to_owned();
-    let question = match &state.place {
-        Route::Scenario => state.bench.title(),
+    let question = match &state.route {
+        Route::Scenario => state.player.title(),
         Route::Comparison(comparison) => comparison.0.question.clone(),
         Route::Shop(_) => faultline_shop::QUESTION,
-        Route::History(_) if state.place.sql_query().is_some() => CHECK_SQL,
+        Route::History(_) if state.route.sql_query().is_some() => CHECK_SQL,
         Route::History(_) => history::QUESTION,
-        Route::Front | Route::Trouble { .. } => return name,
+        Route::Front | Route::InvalidLink { .. } => return name,
     };
     format!("{} · {name}", question.in_language(state.language))
 }
@@ -193,7 +193,7 @@ fn use_url_sync(state: &Shared<State>) {
         }
         let has = |same: fn(&State, &State) -> bool| before.as_ref().is_some_and(|before| same(before, state));
         let moved = has(|before, now| before.acts == now.acts);
-        if moved && has(|before, now| before.bench.playing && now.bench.playing) {
+        if moved && has(|before, now| before.player.playing && now.player.playing) {
             // The URL does not change during playback.
             return;
         }
@@ -215,13 +215,13 @@ fn use_url_sync(state: &Shared<State>) {
 }
 
 fn is_figure_edited(before: &State, now: &State) -> bool {
-    let [old, new] = [before, now].map(|state| state.bench.run.scenario.values.figure_edits());
+    let [old, new] = [before, now].map(|state| state.player.run.scenario.values.figure_edits());
     old != new && before.links_opened == now.links_opened
 }
 
 /// A search reports its progress so often that the state is never stable.
 fn is_searching(state: &State) -> bool {
-    state.inquiry.as_ref().is_some_and(|inquiry| inquiry.course == SearchPhase::UnderWay)
+    state.inquiry.as_ref().is_some_and(|inquiry| inquiry.phase == SearchPhase::InProgress)
 }
 
 /// Writes the URL once the state has been stable for `delay_ms`. While seeking it polls, because resetting a timer on
@@ -236,7 +236,7 @@ fn write_url_debounced(pending: PendingWrite, latest: Latest, fragment: String, 
         let Some(state) = state.filter(|_| environment::fragment() == fragment && !is_visit_pending()) else {
             return;
         };
-        if state.bench.playing || is_searching(&state) || awaited.is_some_and(|awaited| awaited == state) {
+        if state.player.playing || is_searching(&state) || awaited.is_some_and(|awaited| awaited == state) {
             environment::write_fragment(&address::of(&state), false);
         } else {
             write_url_debounced(pending, latest, fragment, URL_DELAY_SEEKING_MS);

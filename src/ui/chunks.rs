@@ -87,7 +87,7 @@ fn is_misspelt(fragment: &str) -> bool {
     for protocol in CATALOGUE.protocols().filter(|protocol| id.starts_with(protocol.id())) {
         if protocol.id() == id
             || protocol.sandboxes().iter().any(|sandbox| sandbox.spec.id == id)
-            || scenarios_of(protocol).any(|listed| listed.entry.id == id)
+            || scenarios_of(protocol).any(|listed| listed.scenario_spec.id == id)
         {
             return false;
         }
@@ -125,7 +125,7 @@ pub fn use_chunks(names: Option<String>) -> bool {
 
 /// The number of a protocol's scenarios, without loading them.
 pub fn scenario_count(protocol: &dyn Protocol) -> usize {
-    listed_scenario_count(protocol.id()).unwrap_or_else(|| protocol.entries().len())
+    listed_scenario_count(protocol.id()).unwrap_or_else(|| protocol.scenarios().len())
 }
 
 /// The fallback that a stub calls when its chunk has not been loaded. `xtask/wasm` finds this export by name.

@@ -91,7 +91,7 @@ impl Dispatcher {
     /// position would take much of a frame on a slow device.
     pub fn drag_to(&self, px: f64) {
         let now = self.now.borrow().clone();
-        let player = &now.bench;
+        let player = &now.player;
         let event = player.run.trace.event_at(player.axis.nearest(px));
         if !player.is_calm() {
             return self.emit(Action::Drag(event));
@@ -147,7 +147,7 @@ impl AppContext {
 
     /// The context for views of the current run.
     pub fn view_context(&self) -> ViewContext {
-        let player = &self.state.bench;
+        let player = &self.state.player;
         ViewContext {
             run: player.run.clone(),
             axis: player.axis.clone(),

@@ -51,7 +51,7 @@ impl Content {
             (Content::Full(_, this), Content::Full(_, other)) => std::ptr::fn_addr_eq(*this, *other),
             (Content::Static(app, this), Content::Static(before, other)) => {
                 std::ptr::fn_addr_eq(*this, *other)
-                    && app.state.bench.playback_state() == before.state.bench.playback_state()
+                    && app.state.player.playback_state() == before.state.player.playback_state()
             }
             (Content::View(_, this), Content::View(_, other)) => std::ptr::eq(*this, *other),
             (Content::Fragment(_, this, indices), Content::Fragment(_, other, other_indices)) => {
@@ -72,7 +72,7 @@ impl Content {
     /// Whether a playhead move changes nothing here: the new scene is not ready yet, or looks the same.
     fn is_unchanged(&self, before: &Content) -> bool {
         match (self, before) {
-            (Content::View(app, _), _) => app.state.bench.behind,
+            (Content::View(app, _), _) => app.state.player.behind,
             (Content::Fragment(ctx, fragment, indices), Content::Fragment(before, ..)) => {
                 (fragment.is_same)(&ctx.scene, &before.scene, *indices)
             }

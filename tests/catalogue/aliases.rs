@@ -45,7 +45,7 @@ fn every_scenario_opens_with_aliases_and_is_written_with_released_keys() {
             substitute("&", key, "=");
         }
         for fault in &scenario.faults {
-            if let Fault::Intervention { key, .. } = fault {
+            if let Fault::CustomFault { key, .. } = fault {
                 substitute(":", key, "");
             }
         }

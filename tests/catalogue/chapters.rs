@@ -27,7 +27,7 @@ fn a_task_starts_unsolved_and_one_of_its_attempts_solves_it() {
         assert_eq!(ends(&run(task.search.run), task.search.property).word(), "holds", "{id}: it is solved already");
         let solves = |attempt: &&Attempt| {
             let link = task.attempted(attempt, KNOWN).unwrap_or_else(|bad| panic!("{id}: {}", bad.sentence()));
-            let injected = Run::of(link.scenario.clone()).trace.struck;
+            let injected = Run::of(link.scenario.clone()).trace.injected;
             assert!(injected.iter().all(|steps| !steps.is_empty()), "{id}: “{}” never triggers", attempt.name);
             checked(task, &link.to_string()).broken
         };

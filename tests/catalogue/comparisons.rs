@@ -58,7 +58,7 @@ fn every_metric_links_to_a_run_that_reproduces_it() {
         let compared = tabulation.table();
         assert_eq!(compared.cells.len(), compared.of as usize);
         for (index, trial) in comparison.trials.iter().enumerate() {
-            for (strategy_index, strategy) in comparison.ways.iter().enumerate() {
+            for (strategy_index, strategy) in comparison.strategies.iter().enumerate() {
                 for (load_index, load) in trial.loads.iter().enumerate() {
                     let results = compared.cell(comparison, index, strategy_index, load_index).expect("all are done");
                     for column in trial.columns {

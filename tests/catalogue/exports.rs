@@ -64,7 +64,7 @@ fn every_card_has_a_fitting_question_literal_colours_and_its_own_marks() {
     for &(listed, ref run) in runs() {
         for language in [Language::English, Language::SimplifiedChinese] {
             let card = card::write(listed, run, language);
-            let id = listed.entry.id;
+            let id = listed.scenario_spec.id;
             let lines = card.matches("<text class=\"said\"").count();
             assert!((1..=2).contains(&lines), "{id}: {lines} lines");
             let is_named = |token: &str| card.contains(&format!("var(--{token})"));
@@ -84,17 +84,22 @@ mod release {
     #[ignore = "release"]
     fn every_scenario_exports_in_every_format_unless_too_long() {
         for &(listed, ref run) in runs() {
-            let Listed { entry, .. } = listed;
+            let Listed { scenario_spec, .. } = listed;
             let link = Link::of_scenario(listed);
             for language in [Language::English, Language::SimplifiedChinese] {
                 let link = Link { language: Some(language), ..link.clone() };
                 let has_database = listed.protocol.source().is_some_and(|source| source.has_database());
                 for form in Form::ALL.iter().filter(|form| has_database || **form != Form::Sql) {
                     match Export::of(run, &link).and_then(|export| export.write(*form)) {
-                        Ok(text) => assert!(text.len() > 200, "{} as {}: {text}", entry.id, form.word()),
+                        Ok(text) => assert!(text.len() > 200, "{} as {}: {text}", scenario_spec.id, form.word()),
                         Err(sentence) => {
-                            assert!(sentence.en.contains("choose a shorter part"), "{} as {}", entry.id, form.word());
-                            assert!(run.len() > 200, "{} as {} is short", entry.id, form.word());
+                            assert!(
+                                sentence.en.contains("choose a shorter part"),
+                                "{} as {}",
+                                scenario_spec.id,
+                                form.word()
+                            );
+                            assert!(run.len() > 200, "{} as {} is short", scenario_spec.id, form.word());
                         }
                     }
                 }

@@ -15,7 +15,11 @@ fn every_catalogue_fault_names_its_nodes_by_display_name() {
             let text = Words::new(listed.protocol, &topology).fault(fault);
             let endpoints = fault.message().into_iter().flat_map(|message| [message.from, message.to]);
             for name in endpoints.chain(fault.node()).map(|node| topology.display_name(node)) {
-                assert!(text.en.contains(&*name.en) && text.zh.contains(&*name.zh), "{}: {text:?}", listed.entry.id);
+                assert!(
+                    text.en.contains(&*name.en) && text.zh.contains(&*name.zh),
+                    "{}: {text:?}",
+                    listed.scenario_spec.id
+                );
             }
         }
     }

@@ -55,7 +55,7 @@ fn export(run: &Run, query: &str, form: Form) -> String {
 /// Every scenario, and a program, whose rows are chosen by rules.
 fn each_run(check: impl Fn(&Run, &str)) {
     for (listed, run) in runs().iter() {
-        check(run, listed.entry.id);
+        check(run, listed.scenario_spec.id);
     }
     check(&run(PAY), PAY);
 }

@@ -76,7 +76,7 @@ impl Picture {
 fn in_the_resting_frame_no_label_overlaps_or_is_cut_and_a_failure_has_its_note() {
     let mut labels_seen = 0;
     for (listed, picture) in &*PICTURES {
-        let id = listed.entry.id;
+        let id = listed.scenario_spec.id;
         let story = picture.run.story();
         for (screen, language) in VIEWPORTS.into_iter().flat_map(|screen| LANGUAGES.map(|language| (screen, language)))
         {
@@ -121,7 +121,7 @@ fn a_phone_labels_a_write_as_uncommitted_only_while_it_is() {
 #[test]
 fn every_node_has_a_name_and_a_status_and_shows_its_data() {
     for (listed, picture) in &*PICTURES {
-        let id = listed.entry.id;
+        let id = listed.scenario_spec.id;
         let run = &picture.run;
         let scene = run.scene(run.story().decisive);
         assert_eq!(scene.cards.len(), run.topology.nodes.len(), "{id}");
@@ -159,7 +159,7 @@ fn every_fault_before_the_decisive_event_is_in_the_resting_frame_or_in_its_recap
     for screen in VIEWPORTS {
         let mut recaps = 0;
         for (listed, picture) in &*PICTURES {
-            let id = listed.entry.id;
+            let id = listed.scenario_spec.id;
             let story = picture.run.story();
             let layout = picture.layout(screen);
             let flow = picture.flow_layout(screen, Language::English).0;
@@ -223,7 +223,7 @@ fn ruler_labels_do_not_overlap() {
                     assert!(
                         apart >= (pair[0].extent + pair[1].extent) / 2.0,
                         "{}: “{}” overlaps “{}”",
-                        listed.entry.id,
+                        listed.scenario_spec.id,
                         pair[0].text,
                         pair[1].text
                     );
@@ -274,7 +274,7 @@ fn a_window_shows_exactly_the_marks_of_the_trace_in_it() {
                 })
                 .map(|index| index as MessageIndex)
                 .collect();
-            assert_eq!(drawn, expected, "{} from {from} to {to}", listed.entry.id);
+            assert_eq!(drawn, expected, "{} from {from} to {to}", listed.scenario_spec.id);
             assert!(marks.is_sorted_by(|a, b| a.from <= b.from));
             from = to;
         }
@@ -293,8 +293,8 @@ fn every_message_leaves_in_exactly_one_tile() {
             .filter_map(|mark| mark.target)
             .collect();
         let unfolded = (0..picture.run.trace.messages.len()).filter(|index| picture.is_drawn(*index)).count();
-        assert_eq!(drawn.len(), unfolded, "{}", listed.entry.id);
-        assert_eq!(drawn.iter().collect::<BTreeSet<_>>().len(), unfolded, "{}", listed.entry.id);
+        assert_eq!(drawn.len(), unfolded, "{}", listed.scenario_spec.id);
+        assert_eq!(drawn.iter().collect::<BTreeSet<_>>().len(), unfolded, "{}", listed.scenario_spec.id);
     }
 }
 
@@ -304,7 +304,7 @@ fn a_fault_moves_nothing_before_it() {
     let middle = before.run.len() / 2;
     let at = before.run.trace.event(middle).at;
     let mut scenario = KNOWN.find("2pc-all-yes").expect("it is there").scenario();
-    scenario.faults.push(Fault::Crash { node: NodeId(1), place: InjectionPoint::At(at) });
+    scenario.faults.push(Fault::Crash { node: NodeId(1), injection_point: InjectionPoint::At(at) });
     let after = Picture::of_scenario(scenario);
     for event in 0..middle {
         assert_eq!(before.px(event), after.px(event), "event {event}");

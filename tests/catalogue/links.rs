@@ -220,7 +220,7 @@ fn every_link_of_the_corpus_opens_and_replays() {
         fs::write(corpus_path(), corpus.iter().map(Released::line).collect::<String>()).unwrap();
     }
     let is_missing = |id: &&str| !corpus.iter().any(|released| released.link.starts_with(&format!("1/{id}?")));
-    let missing: Vec<&str> = KNOWN.scenarios().map(|listed| listed.entry.id).filter(is_missing).collect();
+    let missing: Vec<&str> = KNOWN.scenarios().map(|listed| listed.scenario_spec.id).filter(is_missing).collect();
     assert!(missing.is_empty(), "FAULTLINE_BLESS=1 adds {}", missing.join(", "));
 }
 

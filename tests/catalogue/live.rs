@@ -17,7 +17,7 @@ pub(super) const SIZES: [(f64, f64); 5] =
     [(376.0, 340.0), (666.0, 340.0), (1150.0, 490.0), (346.0, 340.0), (358.0, 338.0)];
 
 pub(super) fn sandboxes() -> impl Iterator<Item = Player> {
-    KNOWN.sandboxes().map(|listed| Player::open(KNOWN, &format!("1/{}", listed.entry.id)))
+    KNOWN.sandboxes().map(|listed| Player::open(KNOWN, &format!("1/{}", listed.scenario_spec.id)))
 }
 
 pub(super) fn frame(run: &Run, stage: &mut Stage, now: Instant) -> Vec<Sprite> {
@@ -185,14 +185,14 @@ fn a_message_travels_from_its_sender_to_its_receiver() {
 fn no_search_can_inject_an_operation() {
     for protocol in KNOWN.protocols() {
         for operation in protocol.operations() {
-            assert!(protocol.interventions().iter().all(|fault| fault.key != operation.key), "{}", operation.key);
+            assert!(protocol.custom_faults().iter().all(|fault| fault.key != operation.key), "{}", operation.key);
         }
     }
 }
 
 #[test]
 fn a_restarted_client_takes_operations_again() {
-    let is_at_client = |input: &Input| matches!(input, Input::Inject(Fault::Intervention { node: NodeId(0), .. }));
+    let is_at_client = |input: &Input| matches!(input, Input::Inject(Fault::CustomFault { node: NodeId(0), .. }));
     let can_send = |player: &Player| player.buttons().iter().any(|(_, input)| is_at_client(input));
 
     let mut stuck = Vec::new();
@@ -215,7 +215,7 @@ mod release {
     fn every_scenario_is_legible_in_live() {
         for (listed, run) in crate::catalogue::runs() {
             for size in SIZES {
-                assert_legible(run, run.trace.event(run.story().decisive).at, size, listed.entry.id);
+                assert_legible(run, run.trace.event(run.story().decisive).at, size, listed.scenario_spec.id);
             }
         }
     }
@@ -244,7 +244,8 @@ mod release {
                     ParameterKind::Choice(choices) => choices.iter().map(|choice| Value::Choice(choice.key)).collect(),
                 };
 
-                let links = values.iter().map(|value| format!("1/{}?{}={value}", listed.entry.id, parameter.key));
+                let links =
+                    values.iter().map(|value| format!("1/{}?{}={value}", listed.scenario_spec.id, parameter.key));
                 for link in links.filter(|link| Link::read(link, KNOWN).is_ok()) {
                     println!("{link}");
                     let mut player = Player::open(KNOWN, &link);

@@ -40,7 +40,7 @@ fn holder(queue: &Queue) -> Option<&Holder> {
 /// Every write of a run: its client, whether it was accepted, and its status.
 fn writes(run: &Run) -> Vec<(&'static str, bool, WriterStatus)> {
     let scene = run.scene(run.len() - 1);
-    let summary = |write: &ResourceWrite| (run.topology.name(write.node), write.accepted, write.standing);
+    let summary = |write: &ResourceWrite| (run.topology.name(write.node), write.accepted, write.status);
     queue(&scene.panels).writes.iter().map(summary).collect()
 }
 
@@ -49,7 +49,7 @@ fn the_panel_matches_the_conditions_in_the_trace() {
     for listed in locks() {
         let run = Run::of(listed.scenario());
         for scene in run.scenes() {
-            let what = format!("{}, event {}", listed.entry.id, scene.event);
+            let what = format!("{}, event {}", listed.scenario_spec.id, scene.event);
             let queue = queue(&scene.panels);
             let nodes_in = |kind: ConditionKind| -> Vec<NodeId> {
                 let is = |what: &StretchKind| matches!(what, StretchKind::Condition(Condition { kind: lasts, .. }) if *lasts == kind);
@@ -68,12 +68,12 @@ fn the_panel_matches_the_conditions_in_the_trace() {
             let holders = nodes_in(ConditionKind::Holds);
             assert_eq!(holders.is_empty(), holder(queue).is_none(), "{what}");
             assert!(holder(queue).is_none_or(|holder| holders.contains(&holder.node)), "{what}");
-            let stale_holders = queue.believers.iter().map(|stale_holder| stale_holder.node).collect();
+            let stale_holders = queue.stale_holders.iter().map(|stale_holder| stale_holder.node).collect();
             assert_eq!(nodes_in(ConditionKind::BelievesToHold), sorted(stale_holders), "{what}");
             let waiters = queue.waiters.iter().filter(|waiter| waiter.since.is_some()).map(|waiter| waiter.node);
             assert_eq!(nodes_in(ConditionKind::WaitsForLock), sorted(waiters.collect()), "{what}");
             let since = holder(queue).map(|holder| holder.since).into_iter();
-            let since = since.chain(queue.believers.iter().map(|stale_holder| stale_holder.since));
+            let since = since.chain(queue.stale_holders.iter().map(|stale_holder| stale_holder.since));
             assert!(
                 since.chain(queue.waiters.iter().filter_map(|waiter| waiter.since)).all(|at| at <= scene.at),
                 "{what}"
@@ -96,8 +96,8 @@ fn a_stale_overwrite_is_marked_at_the_violation() {
         let mut overtaken = queue(&scene.panels)
             .writes
             .iter()
-            .filter(|write| write.accepted && write.standing == WriterStatus::Overtaken);
-        assert_eq!(overtaken.next().map(|write| write.at), broken, "{}", listed.entry.id);
+            .filter(|write| write.accepted && write.status == WriterStatus::Overtaken);
+        assert_eq!(overtaken.next().map(|write| write.at), broken, "{}", listed.scenario_spec.id);
     }
 }
 

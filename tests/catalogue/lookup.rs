@@ -12,7 +12,7 @@ use std::sync::LazyLock;
 static LOOKUP: LazyLock<Lookup> = LazyLock::new(|| Lookup::of(Catalogue(CATALOGUE)));
 
 fn found(query: &str) -> Vec<&'static str> {
-    LOOKUP.find(query).into_iter().map(|listed| listed.entry.id).collect()
+    LOOKUP.find(query).into_iter().map(|listed| listed.scenario_spec.id).collect()
 }
 
 fn chapters(query: &str) -> Vec<String> {
@@ -131,7 +131,7 @@ fn a_follow_up_question_of_a_chapter_finds_its_scenario() {
     let chapter = &faultline_chapters::CHAPTERS[0];
     for follow_up in chapter.follow_ups {
         let results = LOOKUP.search(&follow_up.better.en.split(' ').take(14).collect::<Vec<_>>().join(" "));
-        let hit = results.matches.iter().find(|hit| hit.listed.entry.id == follow_up.run);
+        let hit = results.matches.iter().find(|hit| hit.listed.scenario_spec.id == follow_up.run);
         assert!(hit.is_some(), "{}", follow_up.better);
     }
 }
@@ -451,7 +451,7 @@ fn an_id_is_found_while_it_is_typed() {
 #[test]
 fn a_sandbox_is_found_only_on_request() {
     for sandbox in Catalogue(CATALOGUE).sandboxes() {
-        assert_top_result(sandbox.entry.id, sandbox.entry.id);
+        assert_top_result(sandbox.scenario_spec.id, sandbox.scenario_spec.id);
     }
     for query in ["raft sandbox", "raft-sand", "Raft 沙盒"] {
         assert_top_result(query, "raft-sandbox");
@@ -473,5 +473,5 @@ fn an_index_built_in_steps_finds_the_same() {
         }
     };
     assert!(steps > 20, "only {steps} steps");
-    assert!(lookup.find("redis 锁过期").iter().map(|listed| listed.entry.id).eq(found("redis 锁过期")));
+    assert!(lookup.find("redis 锁过期").iter().map(|listed| listed.scenario_spec.id).eq(found("redis 锁过期")));
 }

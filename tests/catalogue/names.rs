@@ -71,7 +71,7 @@ fn other_texts(run: &Run) -> Vec<Text> {
 fn authored(run: &Run) -> Vec<Text> {
     use Annotation::{Detail, Fold, Label, Note, Reason};
 
-    let id = run.scenario.origin.map(|origin| origin.entry.id);
+    let id = run.scenario.origin.map(|origin| origin.scenario_spec.id);
     let figures = run.scenario.protocol.annotations().iter().filter(|(own, _)| Some(*own) == id);
     let mut texts = Vec::new();
     for annotation in figures.flat_map(|(_, figure)| figure.annotations()) {
@@ -144,7 +144,7 @@ fn names_change_all_generated_words_and_no_row() {
         // A failure has a reason too.
         let own = runs().iter().filter(|(listed, _)| listed.protocol.id() == protocol.id());
         if let Some((listed, run)) = own.min_by_key(|(_, run)| (run.story().note.is_none(), run.len())) {
-            stale.extend(stale_texts(run, listed.entry.id));
+            stale.extend(stale_texts(run, listed.scenario_spec.id));
         }
     }
     assert!(stale.is_empty(), "{}", stale.join("\n"));
@@ -222,7 +222,8 @@ mod release {
     #[test]
     #[ignore = "release"]
     fn names_change_all_generated_words_and_no_row_in_any_scenario() {
-        let stale: Vec<String> = runs().iter().flat_map(|(listed, run)| stale_texts(run, listed.entry.id)).collect();
+        let stale: Vec<String> =
+            runs().iter().flat_map(|(listed, run)| stale_texts(run, listed.scenario_spec.id)).collect();
         assert!(stale.is_empty(), "{}", stale.join("\n"));
     }
 }

@@ -56,7 +56,7 @@ fn a_choice_happens_next_and_preserves_the_prefix() {
     for link in RUNS {
         let run = Run::of(scenario(link));
         for event in sampled_events(&run) {
-            for possible in Next::after(&run, event).unwrap().prospects {
+            for possible in Next::after(&run, event).unwrap().possible_events {
                 let Some(fault) = possible.fault else { continue };
                 let other = chosen(&run, &fault);
                 let end = run.trace.events[event as usize] as usize + run.trace.steps_of(event).len();
@@ -72,7 +72,7 @@ fn a_choice_happens_next_and_preserves_the_prefix() {
                     }
                     Fault::Drop { .. } => assert!(other.trace.applied(run.scenario.faults.len() as u16), "{what}"),
                     _ => {
-                        let faults = StepKind::Strike(run.scenario.faults.len() as u16);
+                        let faults = StepKind::Inject(run.scenario.faults.len() as u16);
                         assert!(next.is_some_and(|next| next.kind == faults), "{link} after {event}: {what}: {next:?}");
                     }
                 }
@@ -87,7 +87,7 @@ fn the_first_choice_is_the_default_event() {
         let run = Run::of(scenario(link));
         for event in sampled_events(&run).filter(|event| event + 1 < run.len()) {
             let next = Next::after(&run, event).unwrap();
-            let first = &next.prospects[0];
+            let first = &next.possible_events[0];
             if let Some(fault) = &first.fault {
                 let other = chosen(&run, fault);
                 let differs = other.trace.steps.iter().zip(&run.trace.steps).find(|(one, other)| one != other);
@@ -107,7 +107,7 @@ fn two_writes() -> (Run, EventIndex, [Fault; 2]) {
     let found = (0..run.len()).find_map(|event| {
         let next = Next::after(&run, event)?;
         let writes: Vec<Fault> =
-            next.prospects.into_iter().filter(is_write).filter_map(|possible| possible.fault).collect();
+            next.possible_events.into_iter().filter(is_write).filter_map(|possible| possible.fault).collect();
         Some((event, <[Fault; 2]>::try_from(writes).ok()?))
     });
     let (event, writes) = found.expect("two writes in flight");
@@ -131,7 +131,7 @@ fn write_order_decides_the_final_value() {
 #[test]
 fn each_outcome_matches_its_full_run() {
     let (run, event, _) = two_writes();
-    let possible_events = Next::after(&run, event).unwrap().prospects;
+    let possible_events = Next::after(&run, event).unwrap().possible_events;
     let mut endings = Endings::new(&run, &possible_events);
     let mut slices = 0;
     while !endings.advance(20) {

@@ -103,7 +103,7 @@ fn a_suggestion_has_its_own_words_in_the_heading_and_the_sentence() {
 #[test]
 fn two_rings_have_the_same_form() {
     let before = run("1/load-balancer-ring-loses-a-provider");
-    for suggestion in before.scenario.origin.unwrap().entry.suggestions {
+    for suggestion in before.scenario.origin.unwrap().scenario_spec.suggestions {
         let after = applied("load-balancer-ring-loses-a-provider", &suggestion.name.en);
         let picture = PairPicture::of(&Pair::of(&after, after.outline(), &before), 1366.0, Language::English);
         let svg: String = picture.bands.iter().map(|band| &*band.strip.svg).collect();
@@ -157,7 +157,7 @@ fn failures(run: &Run) -> Vec<&'static str> {
 fn stated(run: &Run, row: &Row) -> Vec<&'static str> {
     let mut ids = Vec::new();
     for result in &run.verdicts {
-        let says = &result.property.says;
+        let says = &result.property.text;
         if [&says.so_far, &says.broken, &says.held]
             .iter()
             .any(|it| row.label == **it || row.details.first() == Some(it))
@@ -175,7 +175,7 @@ fn first_added_fault(before: &Run, after: &Run) -> Option<u32> {
         after.scenario.faults.iter().enumerate().filter(|(_, it)| !before.scenario.faults.contains(it))
     {
         let hit = after.trace.messages.iter().find(|message| Fault::message(fault) == Some(message.name));
-        let step = hit.map(|message| message.sent).or(after.trace.struck[index].first().copied());
+        let step = hit.map(|message| message.sent).or(after.trace.injected[index].first().copied());
         events.extend(step.map(|step| after.trace.event_of(step)));
     }
     events.into_iter().min()

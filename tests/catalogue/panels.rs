@@ -152,7 +152,7 @@ mod release {
         let mut found = Vec::new();
         for (listed, run) in crate::catalogue::runs() {
             let defects = defects(run);
-            found.extend(defects.into_iter().map(|defect| format!("{}: {defect}", listed.entry.id)));
+            found.extend(defects.into_iter().map(|defect| format!("{}: {defect}", listed.scenario_spec.id)));
         }
         assert!(found.is_empty(), "{}", found.join("\n"));
     }

@@ -34,8 +34,13 @@ fn a_late_crash_gets_the_same_reaction_as_an_early_one() {
 fn no_two_scenarios_have_the_same_question() {
     let mut asked = BTreeMap::new();
     for listed in KNOWN.scenarios() {
-        for question in [&listed.entry.question.en, &listed.entry.question.zh] {
-            assert_eq!(asked.insert(question, listed.entry.id), None, "{}: {question}", listed.entry.id);
+        for question in [&listed.scenario_spec.question.en, &listed.scenario_spec.question.zh] {
+            assert_eq!(
+                asked.insert(question, listed.scenario_spec.id),
+                None,
+                "{}: {question}",
+                listed.scenario_spec.id
+            );
         }
     }
 }
@@ -43,9 +48,9 @@ fn no_two_scenarios_have_the_same_question() {
 #[test]
 fn suggested_protocols_exist() {
     for listed in KNOWN.scenarios() {
-        for suggestion in listed.entry.suggestions {
+        for suggestion in listed.scenario_spec.suggestions {
             if let SuggestedChange::Protocol(other) = suggestion.change {
-                assert!(KNOWN.protocol(other).is_some(), "{}: {other}", listed.entry.id);
+                assert!(KNOWN.protocol(other).is_some(), "{}: {other}", listed.scenario_spec.id);
             }
         }
     }
@@ -102,7 +107,7 @@ fn a_setting_that_does_not_apply_changes_nothing() {
         if changed != scenario {
             checked += 1;
             if Run::of(changed.clone()).digest != run.digest {
-                wrong.push(format!("{}: {}", listed.entry.id, Link::of(changed)));
+                wrong.push(format!("{}: {}", listed.scenario_spec.id, Link::of(changed)));
             }
         }
     }

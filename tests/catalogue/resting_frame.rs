@@ -41,7 +41,7 @@ fn fails_after_a_fault(run: &Run) -> bool {
 }
 
 static FAILURES: LazyLock<Vec<(&str, &Run)>> = LazyLock::new(|| {
-    let runs = crate::catalogue::runs().iter().map(|(listed, run)| (listed.entry.id, run));
+    let runs = crate::catalogue::runs().iter().map(|(listed, run)| (listed.scenario_spec.id, run));
     runs.filter(|(_, run)| fails_after_a_fault(run)).collect()
 });
 

@@ -64,7 +64,7 @@ fn closed_limit(design: &Design) -> f64 {
 #[test]
 fn offered_load_equals_admitted_load_while_no_tier_is_saturated() {
     for query in ["", "on=cache,balancer,copies", "on=index,cache,split,copies,shard,queue&copies=5&order-copies=1"] {
-        for usage in outcome(&design(query).under(Load::Steady(300))).parts {
+        for usage in outcome(&design(query).under(Load::Steady(300))).tiers {
             assert!(usage.offered_total().abs_diff(usage.total()) <= 3, "{query}: {usage:?}");
         }
     }
@@ -76,7 +76,7 @@ fn a_saturated_server_does_not_hide_the_load_on_the_database() {
     let findings = Study::new(&design("load=2000&server=200&database=100")).finish();
     let database = findings.bottleneck().unwrap();
     assert_eq!(
-        (database.part, database.offered_total(), database.percent()),
+        (database.tier, database.offered_total(), database.percent()),
         (TierKind::Database(Data::All), 4_700, 4_700)
     );
     assert_near(database.total() as f64, 470.0, 0.1);
@@ -137,12 +137,12 @@ fn remedies_scale_out_first_and_scale_up_last() {
 fn requests_time_out_only_above_the_throughput_limit() {
     for query in ["", "on=index", "on=cache,copies", "on=shard,queue", "on=index,cache,split&database=200"] {
         let design = design(query);
-        let Limit { part, rate } = limit(&design);
+        let Limit { tier, rate } = limit(&design);
         let under = |percent: u64| outcome(&design.under(Load::Steady((rate * percent / 100) as u32)));
         let below = under(80);
         let above = under(160);
         assert_eq!((below.gave_up, below.fullest()), (0, None), "{query}");
-        assert!(above.gave_up > 0 && above.usage(part).unwrap().is_full(), "{query}");
+        assert!(above.gave_up > 0 && above.usage(tier).unwrap().is_full(), "{query}");
     }
 }
 
@@ -210,7 +210,7 @@ fn a_sliced_study_reports_progress_and_gives_the_same_findings() {
     let mut study = Study::new(&design);
     let mut seen = Vec::new();
     while !study.advance(5_000) {
-        seen.extend(study.findings().outcome.and_then(|outcome| outcome.under_way));
+        seen.extend(study.findings().outcome.and_then(|outcome| outcome.in_progress));
     }
     assert!(seen.len() > 3 && seen.is_sorted());
     assert_eq!(study.findings(), Study::new(&design).finish());
@@ -223,7 +223,7 @@ fn every_value_at_the_ends_of_its_range_runs() {
         for value in [field.least, field.most] {
             let design = alone.with_typed(field.key, &value.to_string()).unwrap();
             assert_eq!(Design::read(&design.to_string()).unwrap(), design);
-            assert!(outcome(&design).under_way.is_none() && limit(&design).rate > 0, "{design}");
+            assert!(outcome(&design).in_progress.is_none() && limit(&design).rate > 0, "{design}");
         }
     }
 }
@@ -233,8 +233,8 @@ fn an_invalid_link_suggests_a_fix() {
     let bad = |query: &str| Design::read(&format!("{PATH}?{query}")).unwrap_err();
     assert_eq!(bad("on=index,cach").instead.as_deref(), Some("cache"));
     assert_eq!(bad("databse=5").instead.as_deref(), Some("database"));
-    assert_eq!(bad("load=100001").mend.en, "Expected an integer from 1 to 100000");
-    assert!(bad("searches=90").mend.en.ends_with("at most 100"));
+    assert_eq!(bad("load=100001").fix.en, "Expected an integer from 1 to 100000");
+    assert!(bad("searches=90").fix.en.ends_with("at most 100"));
     assert_eq!(design("lang=zh&on=cache,cache&embed=1&").to_string(), "1/shop?on=cache");
     assert_eq!(design("").with_typed("database", "２,500").unwrap().assumptions.database, 2_500);
 }
@@ -287,7 +287,7 @@ mod release {
             let findings = Study::new(&design(query)).finish();
             let full = findings.bottleneck().unwrap();
             let sentence = findings.sentence().to_string();
-            assert_eq!((findings.holds(), full.part, full.busiest()), (Some(false), tier, kind), "{query}");
+            assert_eq!((findings.holds(), full.tier, full.busiest()), (Some(false), tier, kind), "{query}");
             assert_near(full.total() as f64, asked, 0.01);
             assert_near(full.asked[kind as usize] as f64, most, 0.01);
             assert_eq!((full.offered_total() as f64, full.offered[kind as usize] as f64), (asked, most), "{query}");

@@ -101,7 +101,7 @@ fn mapping_a_scenario_to_its_own_protocol_keeps_nodes_and_times() {
             continue;
         }
         let carried = carry(run, listed.protocol);
-        let id = listed.entry.id;
+        let id = listed.scenario_spec.id;
         let scenario = &carried.scenario;
         assert_eq!(scenario.seed, run.scenario.seed, "{id}");
         assert!(scenario.until >= run.scenario.until, "{id}: it runs at least as long");
@@ -142,12 +142,12 @@ fn a_fault_after_a_step_maps_to_the_next_microsecond() {
     let run = run_of("2pc-all-yes");
     let vote = run.trace.messages.iter().find(|message| message.name.kind == "yes").expect("a participant votes yes");
     let at = run.trace.steps[vote.ends[0] as usize].at;
-    for (place, carried_to) in [
+    for (injection_point, carried_to) in [
         (InjectionPoint::Before(Anchor::Receives(vote.name)), at),
         (InjectionPoint::After(Anchor::Receives(vote.name)), at + Span::micros(1)),
     ] {
         let mut scenario = run.scenario.clone();
-        scenario.faults.push(Fault::Crash { node: vote.name.to, place });
+        scenario.faults.push(Fault::Crash { node: vote.name.to, injection_point });
         let run = Run::of(scenario);
         let carried = carry(&run, run.scenario.protocol);
         assert_eq!(carried.scenario.faults[0].injection_point(), Some(InjectionPoint::At(carried_to)));
@@ -161,10 +161,10 @@ fn an_untriggered_fault_is_left_behind() {
     let never = MessageName { ordinal: 99, ..never };
     let node = never.from;
     let mut scenario: Scenario = run.scenario.clone();
-    let place = InjectionPoint::After(Anchor::Sends(never));
-    scenario.faults.push(Fault::Crash { node, place });
+    let injection_point = InjectionPoint::After(Anchor::Sends(never));
+    scenario.faults.push(Fault::Crash { node, injection_point });
     let run = Run::of(scenario);
-    assert!(!run.trace.steps.iter().any(|step| matches!(step.kind, StepKind::Strike(_))));
+    assert!(!run.trace.steps.iter().any(|step| matches!(step.kind, StepKind::Inject(_))));
     let carried = carry(&run, run.scenario.protocol);
     assert_eq!((carried.scenario.faults.len(), carried.left_behind.len()), (0, 1));
 }
@@ -212,7 +212,7 @@ mod release {
             {
                 let carried = carry(run, *protocol);
                 let other = Run::of(carried.scenario.clone());
-                let id = from.entry.id;
+                let id = from.scenario_spec.id;
                 let position = |run: &Run, node: NodeId| run.topology.nodes[node.index()].position;
                 for (fault, origin) in carried.scenario.faults.iter().zip(&carried.origins) {
                     let original = &run.scenario.faults[usize::from(*origin)];

@@ -180,7 +180,7 @@ fn moments(run: &Run, arrow: &Arrow) -> Vec<(NodeId, (EventIndex, bool))> {
 #[test]
 fn every_column_reads_in_its_true_order() {
     for (listed, run) in both_ways() {
-        let id = listed.entry.id;
+        let id = listed.scenario_spec.id;
         let outline = run.outline();
         let rows: Vec<_> = arrows(outline).map(|arrow| moments(run, arrow)).collect();
         for (index, later) in rows.iter().enumerate() {
@@ -204,7 +204,7 @@ fn every_column_reads_in_its_true_order() {
 
 fn is_omitted(listed: &Listed, run: &Run, step: StepIndex) -> bool {
     let is_its_name = |name: &Name| run.find_event(name, 0) == Some(run.trace.event_of(step));
-    let written = listed.protocol.annotations().iter().filter(|(id, _)| *id == listed.entry.id);
+    let written = listed.protocol.annotations().iter().filter(|(id, _)| *id == listed.scenario_spec.id);
     let mut annotations = written.flat_map(|(_, figure)| figure.annotations());
     run.outline().annotations().has_rows()
         && annotations.any(|it| matches!(it, Annotation::Omit(names) if names.iter().any(is_its_name)))
@@ -213,14 +213,15 @@ fn is_omitted(listed: &Listed, run: &Run, step: StepIndex) -> bool {
 #[test]
 fn every_fault_and_every_violation_has_a_row() {
     for (listed, run) in both_ways() {
-        let id = listed.entry.id;
+        let id = listed.scenario_spec.id;
         let outline = run.outline();
-        for (fault, steps) in run.scenario.faults.iter().zip(&run.trace.struck).filter(|(_, steps)| !steps.is_empty()) {
+        for (fault, steps) in run.scenario.faults.iter().zip(&run.trace.injected).filter(|(_, steps)| !steps.is_empty())
+        {
             let has_row = match (fault.message(), fault.node()) {
                 (Some(name), _) => arrows(outline)
                     .flat_map(|arrow| arrow.messages.iter().chain(&arrow.responses))
                     .any(|message| run.trace.message(*message).name == name),
-                _ if is_omitted(listed, run, steps[0]) => matches!(fault, Fault::Intervention { .. }) || fault.is_recovery(),
+                _ if is_omitted(listed, run, steps[0]) => matches!(fault, Fault::CustomFault { .. }) || fault.is_recovery(),
                 (_, Some(node)) if !fault.is_recovery() => outline.rows.iter().any(|row| {
                     matches!(&row.kind, RowKind::Fault(columns) if columns.iter().any(|it| outline.columns[*it].nodes.contains(&node)))
                 }),
@@ -261,7 +262,7 @@ fn annotations_hide_neither_a_fault_nor_a_violation() {
 #[test]
 fn a_harmful_fault_cannot_be_omitted() {
     let run = run("1/redis-lock-pause");
-    let pause: &str = &run.event_names(run.trace.event_of(run.trace.struck[0][0]))[0];
+    let pause: &str = &run.event_names(run.trace.event_of(run.trace.injected[0][0]))[0];
     let run = drawn(
         "1/redis-lock-pause",
         [Annotation::Keep(names(&["c1 sends set to m"])), Annotation::Omit(names(&[pause]))],
@@ -294,13 +295,13 @@ fn can_have_tag(run: &Run, prefix: &str) -> bool {
 fn every_hidden_tag_is_one_that_its_protocol_shows() {
     let mut stale = Vec::new();
     for (listed, _) in runs().iter().filter(|(_, run)| run.story().is_detailed) {
-        let written = listed.protocol.annotations().iter().filter(|(id, _)| *id == listed.entry.id);
+        let written = listed.protocol.annotations().iter().filter(|(id, _)| *id == listed.scenario_spec.id);
         let siblings = || runs().iter().filter(|(other, _)| other.protocol.id() == listed.protocol.id());
 
         for annotation in written.flat_map(|(_, figure)| figure.annotations()) {
             let Annotation::HideTags(tags) = annotation else { continue };
             let unused = tags.iter().filter(|tag| !siblings().any(|(_, run)| can_have_tag(run, tag)));
-            stale.extend(unused.map(|tag| (listed.entry.id, tag)));
+            stale.extend(unused.map(|tag| (listed.scenario_spec.id, tag)));
         }
     }
     assert!(stale.is_empty(), "{stale:?}");
@@ -343,7 +344,11 @@ fn nothing_overlaps_or_leaves_the_picture() {
         for width in [360.0, 390.0, 680.0, 1366.0] {
             for language in [Language::English, Language::SimplifiedChinese] {
                 let steps = Steps::of(run.outline(), width, language);
-                assert_fits(steps.strips(), width, &format!("{} at {width} px in {language:?}", listed.entry.id));
+                assert_fits(
+                    steps.strips(),
+                    width,
+                    &format!("{} at {width} px in {language:?}", listed.scenario_spec.id),
+                );
             }
         }
     }
@@ -408,7 +413,7 @@ fn every_caption_of_a_chapter_has_its_message_in_view_and_no_guess_is_given_away
     for chapter in CHAPTERS {
         let guess = &chapter.guess.story;
         for (link, steps) in
-            [(chapter.calm.run, chapter.calm.steps), (guess.run, guess.steps), (chapter.cure.run, chapter.cure.steps)]
+            [(chapter.calm.run, chapter.calm.steps), (guess.run, guess.steps), (chapter.fix.run, chapter.fix.steps)]
         {
             let run = run(link);
             let mut outline = run.outline().clone();

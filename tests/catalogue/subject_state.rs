@@ -47,7 +47,7 @@ fn a_ring_with_a_full_node_says_that_keys_skip_it() {
 fn an_owner_that_is_releasing_the_lock_does_not_await_a_notification() {
     let run = run("1/zookeeper-lock-calm");
     let is_releasing =
-        |scene: &Scene| scene.nodes.iter().flat_map(|node| &node.face).any(|it| it.word.en == "Releasing");
+        |scene: &Scene| scene.nodes.iter().flat_map(|node| &node.role_status).any(|it| it.word.en == "Releasing");
     let scene = run.scenes().find(is_releasing).unwrap();
     assert!(description(&run, &scene).contains("owner on the server"));
 }

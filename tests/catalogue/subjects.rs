@@ -44,7 +44,7 @@ fn every_protocol_and_comparison_belongs_to_a_subject() {
 #[test]
 fn every_scenario_belongs_to_a_subject() {
     for listed in KNOWN.scenarios() {
-        let id = listed.entry.id;
+        let id = listed.scenario_spec.id;
         let (_, subject) = subject_of(id).unwrap_or_else(|| panic!("{id} has no subject"));
         assert_eq!(subject.protocol, Some(listed.protocol.id()), "{id} belongs to {}", subject.name);
     }
@@ -64,7 +64,7 @@ fn a_card_links_to_every_sandbox() {
         "peak-shaving-sandbox",
         "service-chain-sandbox",
     ];
-    for id in KNOWN.sandboxes().map(|listed| listed.entry.id).filter(|id| !REPLACED.contains(id)) {
+    for id in KNOWN.sandboxes().map(|listed| listed.scenario_spec.id).filter(|id| !REPLACED.contains(id)) {
         assert!(numbered().any(|(_, subject)| subject.sandbox() == Some(id)), "{id}");
     }
 }
@@ -145,13 +145,13 @@ fn the_first_scenario_of_a_subject_shows_what_its_question_asks() {
         let found = ANSWERS.iter().find(|(asked, ..)| asked == question);
         let (_, fragment, property, verdict) = found.unwrap_or_else(|| panic!("“{question}” is not in ANSWERS"));
         let listed = KNOWN.find(subject.scenarios[0]).expect("a scenario of the catalogue");
-        let parameters = listed.entry.parameters.iter().map(|(key, value)| format!("{key}={value}"));
-        let parameters = parameters.chain([listed.entry.id.to_owned()]);
-        let mut setup = parameters.chain(listed.entry.faults.iter().map(|fault| (*fault).to_owned()));
+        let parameters = listed.scenario_spec.parameters.iter().map(|(key, value)| format!("{key}={value}"));
+        let parameters = parameters.chain([listed.scenario_spec.id.to_owned()]);
+        let mut setup = parameters.chain(listed.scenario_spec.faults.iter().map(|fault| (*fault).to_owned()));
         assert!(
             setup.any(|part| part.contains(fragment)),
             "“{question}”: nothing in {} says {fragment}",
-            listed.entry.id
+            listed.scenario_spec.id
         );
         let run = Run::of(listed.scenario());
         let checked = run.verdicts.iter().find(|checked| checked.property.id == *property);

@@ -26,12 +26,12 @@ pub struct Edited {
 
 impl fmt::Display for Edited {
     fn fmt(&self, formatter: &mut fmt::Formatter) -> fmt::Result {
-        write!(formatter, "{}, “{}”", self.listed.entry.id, self.suggestion.name)
+        write!(formatter, "{}, “{}”", self.listed.scenario_spec.id, self.suggestion.name)
     }
 }
 
 fn apply(run: &Run, suggestion: &Suggestion) -> Run {
-    let place = || format!("{}, “{}”", run.scenario.origin.unwrap().entry.id, suggestion.name);
+    let place = || format!("{}, “{}”", run.scenario.origin.unwrap().scenario_spec.id, suggestion.name);
     let change = read(run, suggested_at(run, run.story().decisive), suggestion);
     let edited = edit(run, &change.unwrap_or_else(|| panic!("{} changes nothing", place())));
     Run::of(edited.unwrap_or_else(|why| panic!("{}: {why}", place())).scenario)
@@ -43,14 +43,14 @@ pub fn fails_question(run: &Run) -> bool {
 
 pub fn applied(id: &str, name: &str) -> Run {
     let run = crate::catalogue::run(&format!("1/{id}"));
-    let suggestions = run.scenario.origin.unwrap().entry.suggestions;
+    let suggestions = run.scenario.origin.unwrap().scenario_spec.suggestions;
     apply(&run, suggestions.iter().find(|suggestion| suggestion.name.en == name).unwrap())
 }
 
 pub fn edited_runs() -> impl Iterator<Item = Edited> {
     runs().iter().flat_map(|(listed, before)| {
         let edited = move |suggestion| Edited { listed, suggestion, before, after: apply(before, suggestion) };
-        listed.entry.suggestions.iter().map(edited)
+        listed.scenario_spec.suggestions.iter().map(edited)
     })
 }
 
@@ -94,11 +94,11 @@ fn has_role(run: &Run, role: BandKind, fault: usize) -> bool {
         Fault::Partition { groups, .. } => groups[0].clone(),
         other => other.node().into_iter().collect(),
     };
-    let Some(step) = run.trace.struck[fault].first() else { return false };
+    let Some(step) = run.trace.injected[fault].first() else { return false };
     let scene = run.scene(run.trace.event_of(*step) - 1);
     nodes.iter().any(|node| {
         let is_called_leader = role == BandKind::Leader
-            && scene.nodes[node.index()].face.as_ref().is_some_and(|it| it.word.en == "Leader");
+            && scene.nodes[node.index()].role_status.as_ref().is_some_and(|it| it.word.en == "Leader");
         is_called_leader || scene.cards[node.index()].band.as_ref().is_some_and(|band| band.kind == role)
     })
 }
@@ -157,7 +157,7 @@ fn trade_offs(Edited { listed, suggestion, before, after }: &Edited) -> Vec<Trad
     let mut found = Vec::new();
     for problem in Edit::between(before, after).new_problems() {
         found.push(TradeOff {
-            scenario: listed.entry.id.into(),
+            scenario: listed.scenario_spec.id.into(),
             suggestion: suggestion.name.en.to_string(),
             property: problem.property.id.into(),
         });
@@ -213,9 +213,9 @@ mod release {
 
     /// The scenario's own suggestions that the page offers.
     fn offered(state: &State) -> Vec<(Text, ScenarioEdit)> {
-        let player = &state.bench;
+        let player = &state.player;
         purpose::find_out(player);
-        let suggestions = player.entry.map_or(&[][..], |spec| spec.0.suggestions);
+        let suggestions = player.scenario_spec.map_or(&[][..], |spec| spec.0.suggestions);
         let all = offers(player, &purpose::known(player).unwrap()).into_iter();
         let own = all.filter(|offer| suggestions.iter().any(|suggestion| suggestion.name == offer.name));
         own.filter_map(|offer| Some((offer.name, offer.change?))).collect()
@@ -241,11 +241,13 @@ mod release {
     fn a_suggestion_is_offered_only_if_it_applies_also_after_another() {
         let mut wrong = Vec::new();
         for listed in crate::catalogue::KNOWN.scenarios() {
-            let id = listed.entry.id;
+            let id = listed.scenario_spec.id;
             let opened = page(&format!("1/{id}"));
             let first = offered(&opened);
-            for missing in listed.entry.suggestions.iter().filter(|it| first.iter().all(|(name, _)| *name != it.name)) {
-                let run = &opened.bench.run;
+            for missing in
+                listed.scenario_spec.suggestions.iter().filter(|it| first.iter().all(|(name, _)| *name != it.name))
+            {
+                let run = &opened.player.run;
                 let change = read(run, suggested_at(run, run.story().decisive), missing);
                 if change.is_some_and(|change| flaw(run, &change).is_none()) {
                     wrong.push(format!("{id}: “{}” applies, but is not offered", missing.name));
@@ -253,13 +255,13 @@ mod release {
             }
 
             for (taken, change) in first {
-                wrong.extend(flaw(&opened.bench.run, &change).map(|flaw| format!("{id}: “{taken}” {flaw}")));
+                wrong.extend(flaw(&opened.player.run, &change).map(|flaw| format!("{id}: “{taken}” {flaw}")));
                 // A link to another protocol names no scenario, and so has no suggestions.
                 let keeps_scenario = !matches!(change, ScenarioEdit::Protocol(_));
                 let state = opened.after(Action::Try(taken.clone(), change)).unwrap();
                 let second = offered(&state);
                 for (name, change) in &second {
-                    let flaw = if *name == taken { Some("is offered again") } else { flaw(&state.bench.run, change) };
+                    let flaw = if *name == taken { Some("is offered again") } else { flaw(&state.player.run, change) };
                     wrong.extend(flaw.map(|flaw| format!("{id}, after “{taken}”: “{name}” {flaw}")));
                 }
 

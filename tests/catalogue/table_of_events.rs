@@ -17,7 +17,7 @@ const LANGUAGES: [Language; 2] = [Language::English, Language::SimplifiedChinese
 
 /// Every scenario's run, with its id.
 fn runs() -> impl Iterator<Item = (&'static str, &'static Run)> {
-    let all = crate::catalogue::runs().iter().map(|(listed, run)| (listed.entry.id, run));
+    let all = crate::catalogue::runs().iter().map(|(listed, run)| (listed.scenario_spec.id, run));
     all.filter(|(_, run)| run.len() <= EVENTS_MAX)
 }
 

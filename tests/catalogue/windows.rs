@@ -90,15 +90,15 @@ fn broken_rules(listed: &Listed, change: &SuggestedChange, before: &Run, after: 
             require(!keeps_faults || !splits_all_nodes(before) || splits_all_nodes(after), "new nodes join a side");
             require(listed.protocol.applies(&before.scenario.values, key), "its setting applies");
             let is_changed = before.scenario.values != after.scenario.values;
-            let has_note = changed_settings(listed.entry, after).is_some();
+            let has_note = changed_settings(listed.scenario_spec, after).is_some();
             require(has_note == (new.len() == old.len() && is_changed), "the question stays as long as its faults do");
         }
         SuggestedChange::Protocol(_) => {}
     }
     if let Some(Headline { asked, also, more }) = Headline::of(after) {
-        let is_earned = asked.judged.verdict == Verdict::Holds && triggered(0);
-        require(asked.standing != PropertyStatus::Holds || is_earned, "a tick covers the whole run and every fault");
-        let named = usize::from(asked.standing <= PropertyStatus::Open) + usize::from(also.is_some());
+        let is_earned = asked.result.verdict == Verdict::Holds && triggered(0);
+        require(asked.status != PropertyStatus::Holds || is_earned, "a tick covers the whole run and every fault");
+        let named = usize::from(asked.status <= PropertyStatus::Open) + usize::from(also.is_some());
         require(named + more == failures(after) && (named > 0 || more == 0), "the headline hides no failure");
     }
     if !matches!(change, SuggestedChange::Protocol(_)) {
@@ -151,9 +151,9 @@ mod release {
         let mut tried = 0;
         for (listed, run) in short_runs().filter(|(_, run)| left_open(run).is_none()) {
             tried += 1;
-            let asked = format!("{}:", listed.entry.about);
+            let asked = format!("{}:", listed.scenario_spec.about);
             let changes = changed_verdicts(run).into_iter().filter(|change| change.starts_with(&asked));
-            wrong.extend(changes.map(|change| format!("{}, {change}", listed.entry.id)));
+            wrong.extend(changes.map(|change| format!("{}, {change}", listed.scenario_spec.id)));
         }
         assert_no_failures(wrong, tried, 826);
     }
@@ -172,7 +172,7 @@ mod release {
             let scenario = carry(run, other).scenario;
             let changed = changed_verdicts(&Run::of(scenario.clone()));
             if !changed.is_empty() {
-                wrong.push(format!("{} from {}: {}", Link::of(scenario), listed.entry.id, changed.join("; ")));
+                wrong.push(format!("{} from {}: {}", Link::of(scenario), listed.scenario_spec.id, changed.join("; ")));
             }
         }
         assert_no_failures(wrong, tried, 2_464);
@@ -186,7 +186,10 @@ mod release {
         for comparison in COMPARISONS {
             let has_verdicts = |trial: &&Trial| trial.columns.iter().any(|column| !matches!(column, Column::Cost(_)));
             for (strategy, load) in comparison.trials.iter().filter(has_verdicts).flat_map(|trial| {
-                comparison.ways.iter().flat_map(move |strategy| trial.loads.iter().map(move |load| (strategy, load)))
+                comparison
+                    .strategies
+                    .iter()
+                    .flat_map(move |strategy| trial.loads.iter().map(move |load| (strategy, load)))
             }) {
                 let link = strategy.under(load);
                 let scenario = Link::read(&link, KNOWN).unwrap_or_else(|bad| panic!("{}", bad.sentence())).scenario;

@@ -366,9 +366,9 @@ fn assert_card(link: &str) {
     let mut shown = Shown::of(&resolved::of(&state));
     let labels = &mut shown.sides[0].labels;
     labels.drain(..labels.len() - 3);
-    let listed = CATALOGUE.find(read(link).entry.unwrap().id).unwrap();
+    let listed = CATALOGUE.find(read(link).scenario_spec.unwrap().id).unwrap();
 
-    let text = visible(&card::write(listed, &state.bench.run, ENGLISH));
+    let text = visible(&card::write(listed, &state.player.run, ENGLISH));
     shown.assert_written(&text, "preview card");
     assert!(unbroken(&text).contains(&unbroken(&shown.title)));
 }
@@ -397,7 +397,7 @@ fn assert_sql() {
         }
     }
     assert!(statements >= 4 && answers == 1, "{run}\n{image}");
-    assert_eq!(page(&format!("{link}&embed=1")).place.sql_query(), Some("example=gap-lock&embed=1"));
+    assert_eq!(page(&format!("{link}&embed=1")).route.sql_query(), Some("example=gap-lock&embed=1"));
 }
 
 #[test]

@@ -94,11 +94,11 @@ impl Model {
     fn send_request(&mut self, client: NodeId, request: &Request) -> (Vec<Event>, Result<Response, Error>) {
         let number = self.numbers.entry(client).or_default();
         *number += 1;
-        let asked = FromClient::Ask { number: *number, request: request.clone() };
+        let asked = FromClient::Request { number: *number, request: request.clone() };
         self.send(client, asked);
         let events = self.events(client);
         match self.sent.entry(client).or_default().pop_front() {
-            Some(ToClient::Reply { answer, .. }) => (events, answer),
+            Some(ToClient::Reply { response, .. }) => (events, response),
             other => panic!("{request:?} was answered by {other:?}"),
         }
     }

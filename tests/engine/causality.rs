@@ -30,7 +30,7 @@ impl Future {
         let [_, with] = runs;
         let mut future = Future(vec![NEVER; with.topology.nodes.len()]);
         let fault = &with.scenario.faults[usize::from(index)];
-        let Some(injected) = with.trace.struck[usize::from(index)].first() else { return future };
+        let Some(injected) = with.trace.injected[usize::from(index)].first() else { return future };
         let begins = with.trace.steps[*injected as usize].at;
         if let Some(node) = fault.node() {
             future.reaches(node, begins);
@@ -135,7 +135,7 @@ fn line(run: &Run, step: &Step) -> Option<String> {
             format!("sets {} for {}", local(timer.name), timer.due)
         }
         // A network fault is only recorded at a node; it does not act on it.
-        StepKind::Strike(fault) | StepKind::Heal(fault) if run.scenario.faults[usize::from(fault)].node().is_none() => {
+        StepKind::Inject(fault) | StepKind::Heal(fault) if run.scenario.faults[usize::from(fault)].node().is_none() => {
             return None;
         }
         kind => format!("{kind:?}"),

@@ -17,10 +17,12 @@ fn a_crash_falls_between_any_two_effects() {
         Anchor::Sends(first(A, "five", C)),
     ];
     for (count, anchor) in places.into_iter().enumerate() {
-        for (place, expected) in [(InjectionPoint::Before(anchor), count), (InjectionPoint::After(anchor), count + 1)] {
-            let played = stage(&[script(), vec![], vec![]]).fault(Fault::Crash { node: A, place }).run();
+        for (injection_point, expected) in
+            [(InjectionPoint::Before(anchor), count), (InjectionPoint::After(anchor), count + 1)]
+        {
+            let played = stage(&[script(), vec![], vec![]]).fault(Fault::Crash { node: A, injection_point }).run();
             let effects = played.trace.steps.iter().filter(|step| !step.kind.is_event()).count();
-            assert_eq!(effects, expected, "{place:?}");
+            assert_eq!(effects, expected, "{injection_point:?}");
             assert!(played.trace.applied(0) && played.ending == Ending::Quiescent);
         }
     }
@@ -33,7 +35,7 @@ fn a_crash_before_or_after_an_event_falls_before_its_handler_or_before_its_first
     let fires = Anchor::Fires(own(A, "tick"));
     let gets = Anchor::Receives(first(A, "ping", B));
     let durable = Anchor::Durable(own(B, "heard"));
-    for (node, place, expected) in [
+    for (node, injection_point, expected) in [
         (A, InjectionPoint::Before(fires), vec!["0ms a starts", "0ms a sets tick.0*1 for 3ms", "3ms a is struck by 0"]),
         (
             A,
@@ -70,8 +72,8 @@ fn a_crash_before_or_after_an_event_falls_before_its_handler_or_before_its_first
             ],
         ),
     ] {
-        let played = stage(&[script(), answer()]).fault(Fault::Crash { node, place }).run();
-        assert_eq!(played.lines_of(node), expected, "{place:?}");
+        let played = stage(&[script(), answer()]).fault(Fault::Crash { node, injection_point }).run();
+        assert_eq!(played.lines_of(node), expected, "{injection_point:?}");
     }
 }
 
@@ -109,8 +111,8 @@ fn nothing_is_durable_before_its_fsync_is_complete() {
 fn every_record_covered_by_an_fsync_is_an_anchor() {
     let script = || vec![(Start, vec![Write("one"), Write("two"), Fsync, Send(B, "done")])];
     for record in ["one", "two"] {
-        let place = InjectionPoint::After(Anchor::Durable(own(A, record)));
-        let played = stage(&[script(), vec![]]).fault(Fault::Crash { node: A, place }).run();
+        let injection_point = InjectionPoint::After(Anchor::Durable(own(A, record)));
+        let played = stage(&[script(), vec![]]).fault(Fault::Crash { node: A, injection_point }).run();
         assert!(played.trace.applied(0), "{record}");
         assert_eq!(played.disk(A), ["one", "two"]);
         assert!(played.trace.messages.is_empty());
@@ -120,7 +122,8 @@ fn every_record_covered_by_an_fsync_is_an_anchor() {
 #[test]
 fn a_process_crash_keeps_unsynced_writes() {
     let script = vec![(Start, vec![Write("one"), Fsync, Write("two"), Write("three"), Send(B, "done")])];
-    let played = stage(&[script, vec![]]).fault(Fault::Crash { node: A, place: after_send(A, "done", B) }).run();
+    let played =
+        stage(&[script, vec![]]).fault(Fault::Crash { node: A, injection_point: after_send(A, "done", B) }).run();
     assert_eq!(played.disk(A), ["one", "two", "three"]);
 }
 
@@ -128,24 +131,24 @@ fn a_process_crash_keeps_unsynced_writes() {
 fn a_power_loss_keeps_exactly_the_prefix() {
     let script = || vec![(Start, vec![Write("one"), Fsync, Write("two"), Write("three"), Send(B, "done")])];
     for kept in 0..4u32 {
-        let place = after_send(A, "done", B);
-        let played = stage(&[script(), vec![]]).fault(Fault::PowerLoss { node: A, place, kept }).run();
+        let injection_point = after_send(A, "done", B);
+        let played = stage(&[script(), vec![]]).fault(Fault::PowerLoss { node: A, injection_point, kept }).run();
         assert_eq!(played.disk(A), ["one", "two", "three"][..3.min(kept as usize + 1)]);
     }
     // During an fsync, even the records that it covers may be lost.
-    let played = stage(&[script(), vec![]]).fault(Fault::PowerLoss { node: A, place: at(2), kept: 0 }).run();
+    let played = stage(&[script(), vec![]]).fault(Fault::PowerLoss { node: A, injection_point: at(2), kept: 0 }).run();
     assert_eq!(played.disk(A), Vec::<&str>::new());
 }
 
 #[test]
 fn an_fsync_after_a_restart_covers_nothing_from_before_the_crash() {
     let script = || vec![(Start, vec![Write("one"), Set("tick", Span::millis(20))]), (Fire("tick"), vec![Fsync])];
-    let crash = Fault::Crash { node: A, place: InjectionPoint::After(Anchor::Writes(own(A, "one"))) };
-    let place = InjectionPoint::After(Anchor::Durable(own(A, "one")));
+    let crash = Fault::Crash { node: A, injection_point: InjectionPoint::After(Anchor::Writes(own(A, "one"))) };
+    let injection_point = InjectionPoint::After(Anchor::Durable(own(A, "one")));
     let played = stage(&[script()])
         .fault(crash)
-        .fault(Fault::Restart { node: A, place: at(1) })
-        .fault(Fault::Crash { node: A, place })
+        .fault(Fault::Restart { node: A, injection_point: at(1) })
+        .fault(Fault::Crash { node: A, injection_point })
         .run();
     assert!(played.trace.applied(0) && !played.trace.applied(2), "it became durable by the crash, not by an fsync");
     assert_eq!(played.disk(A), ["one", "one"]);
@@ -155,8 +158,8 @@ fn an_fsync_after_a_restart_covers_nothing_from_before_the_crash() {
 fn an_fsync_interrupted_by_a_crash_never_completes() {
     let script = vec![(Start, vec![Write("one"), Fsync, Send(B, "done")])];
     let played = stage(&[script, vec![]])
-        .fault(Fault::Crash { node: A, place: at(2) })
-        .fault(Fault::Restart { node: A, place: at(3) })
+        .fault(Fault::Crash { node: A, injection_point: at(2) })
+        .fault(Fault::Restart { node: A, injection_point: at(3) })
         .run();
     assert_eq!(
         played.lines_of(A),
@@ -179,10 +182,10 @@ fn an_fsync_interrupted_by_a_crash_never_completes() {
 fn ordinals_continue_across_restarts() {
     let script = vec![(Start, vec![Write("begun"), Send(B, "hello"), Set("tick", Span::millis(100))])];
     let played = stage(&[script, vec![]])
-        .fault(Fault::Crash { node: A, place: at(10) })
-        .fault(Fault::Restart { node: A, place: at(20) })
-        .fault(Fault::Crash { node: A, place: at(30) })
-        .fault(Fault::Restart { node: A, place: at(40) })
+        .fault(Fault::Crash { node: A, injection_point: at(10) })
+        .fault(Fault::Restart { node: A, injection_point: at(20) })
+        .fault(Fault::Crash { node: A, injection_point: at(30) })
+        .fault(Fault::Restart { node: A, injection_point: at(40) })
         .run();
     let ordinals: Vec<u32> = played.trace.messages.iter().map(|message| message.name.ordinal).collect();
     assert_eq!(ordinals, [1, 2, 3]);
@@ -206,7 +209,7 @@ fn after_a_pause_between_effects_the_rest_runs_unchecked_then_messages_then_time
         (Receive("news"), vec![Cancel("late")]),
     ];
     let other = vec![(Start, vec![Set("wait", Span::millis(8))]), (Fire("wait"), vec![Send(A, "news")])];
-    let pause = Fault::Pause { node: A, place: after_send(A, "one", B), lasting: Span::millis(30) };
+    let pause = Fault::Pause { node: A, injection_point: after_send(A, "one", B), lasting: Span::millis(30) };
     let played = stage(&[busy, other]).fault(pause).run();
     assert_eq!(
         played.lines_of(A)[4..],
@@ -229,7 +232,8 @@ fn a_timer_reset_on_resume_does_not_fire_immediately() {
     let lease =
         vec![(Start, vec![Set("lease", Span::millis(5))]), (Receive("beat"), vec![Set("lease", Span::millis(5))])];
     let other = vec![(Start, vec![Set("wait", Span::millis(9))]), (Fire("wait"), vec![Send(A, "beat")])];
-    let played = stage(&[lease, other]).fault(Fault::Pause { node: A, place: at(2), lasting: Span::millis(20) }).run();
+    let played =
+        stage(&[lease, other]).fault(Fault::Pause { node: A, injection_point: at(2), lasting: Span::millis(20) }).run();
     let fires: Vec<String> = played.lines_of(A).into_iter().filter(|line| line.contains("fires")).collect();
     assert_eq!(fires, ["27ms a fires lease.0*2"]);
 }
@@ -237,14 +241,14 @@ fn a_timer_reset_on_resume_does_not_fire_immediately() {
 #[test]
 fn overlapping_pauses_end_when_the_last_does() {
     let script = vec![(Start, vec![Set("tick", Span::millis(5))])];
-    let pause = |from, lasting| Fault::Pause { node: A, place: at(from), lasting: Span::millis(lasting) };
+    let pause = |from, lasting| Fault::Pause { node: A, injection_point: at(from), lasting: Span::millis(lasting) };
     let played = stage(std::slice::from_ref(&script)).fault(pause(2, 10)).fault(pause(8, 20)).run();
     assert_eq!(played.lines_of(A).last().expect("lines"), "28ms a fires tick.0*1");
     // A pause that a crash ended does not resume the node later.
     let played = stage(&[script])
         .fault(pause(2, 30))
-        .fault(Fault::Crash { node: A, place: at(4) })
-        .fault(Fault::Restart { node: A, place: at(6) })
+        .fault(Fault::Crash { node: A, injection_point: at(4) })
+        .fault(Fault::Restart { node: A, injection_point: at(6) })
         .fault(pause(7, 50))
         .run();
     assert_eq!(played.lines_of(A).last().expect("lines"), "57ms a fires tick.0*2");
@@ -252,11 +256,11 @@ fn overlapping_pauses_end_when_the_last_does() {
 
 #[test]
 fn a_crash_drops_the_inbox_of_a_paused_process() {
-    let pause = Fault::Pause { node: B, place: at(0), lasting: Span::millis(100) };
+    let pause = Fault::Pause { node: B, injection_point: at(0), lasting: Span::millis(100) };
     let played = stage(&[vec![(Start, vec![Send(B, "one")])], vec![]])
         .fault(pause)
-        .fault(Fault::Crash { node: B, place: at(10) })
-        .fault(Fault::Restart { node: B, place: at(10) })
+        .fault(Fault::Crash { node: B, injection_point: at(10) })
+        .fault(Fault::Restart { node: B, injection_point: at(10) })
         .run();
     assert!(played.lines().contains(&"10ms b loses a:one.0:b*1 (ReceiverDown)".to_string()));
     assert_eq!(played.seen(B), ["start"]);
@@ -269,10 +273,10 @@ fn a_fault_whose_target_never_occurs_did_not_apply() {
         Fault::Drop { message },
         Fault::Duplicate { message, after: Span::millis(1) },
         Fault::Delay { message, by: Span::millis(1) },
-        Fault::Crash { node: A, place: InjectionPoint::After(Anchor::Sends(message)) },
-        Fault::Restart { node: A, place: at(5) },
-        Fault::Intervention { node: A, place: at(5), key: "poke", arguments: vec![] },
-        Fault::Crash { node: A, place: InjectionPoint::Before(Anchor::Fires(own(A, "never"))) },
+        Fault::Crash { node: A, injection_point: InjectionPoint::After(Anchor::Sends(message)) },
+        Fault::Restart { node: A, injection_point: at(5) },
+        Fault::CustomFault { node: A, injection_point: at(5), key: "poke", arguments: vec![] },
+        Fault::Crash { node: A, injection_point: InjectionPoint::Before(Anchor::Fires(own(A, "never"))) },
         // No message has ordinal 2.
         Fault::Drop { message: faultline_sim::name::MessageName { ordinal: 2, ..first(A, "one", B) } },
     ];
@@ -297,24 +301,26 @@ fn a_fault_whose_target_never_occurs_did_not_apply() {
 fn a_dropped_message_triggers_no_receive_anchor() {
     let script = [vec![(Start, vec![Send(B, "one")])], vec![]];
     let gets = Anchor::Receives(first(A, "one", B));
-    for place in [InjectionPoint::Before(gets), InjectionPoint::After(gets)] {
+    for injection_point in [InjectionPoint::Before(gets), InjectionPoint::After(gets)] {
         let played = stage(&script)
             .fault(Fault::Drop { message: first(A, "one", B) })
-            .fault(Fault::Crash { node: B, place })
+            .fault(Fault::Crash { node: B, injection_point })
             .run();
-        assert!(played.trace.applied(0) && !played.trace.applied(1), "{place:?}");
+        assert!(played.trace.applied(0) && !played.trace.applied(1), "{injection_point:?}");
     }
 }
 
 #[test]
 fn faults_at_one_anchor_are_injected_in_list_order() {
     let script = vec![(Start, vec![Write("one"), Send(B, "hello"), Send(B, "bye")])];
-    let place = before_send(A, "bye", B);
-    let played =
-        stage(&[script, vec![]]).fault(Fault::Crash { node: A, place }).fault(Fault::Restart { node: A, place }).run();
+    let injection_point = before_send(A, "bye", B);
+    let played = stage(&[script, vec![]])
+        .fault(Fault::Crash { node: A, injection_point })
+        .fault(Fault::Restart { node: A, injection_point })
+        .run();
     let injects: Vec<StepKind> =
-        played.trace.steps.iter().map(|step| step.kind).filter(|kind| matches!(kind, StepKind::Strike(_))).collect();
-    assert_eq!(injects, [StepKind::Strike(0), StepKind::Strike(1)]);
+        played.trace.steps.iter().map(|step| step.kind).filter(|kind| matches!(kind, StepKind::Inject(_))).collect();
+    assert_eq!(injects, [StepKind::Inject(0), StepKind::Inject(1)]);
     assert_eq!(played.disk(A), ["one"]);
     assert!(played.lines().contains(&"0ms a sends a:hello.0:b*2".to_string()));
 }
@@ -322,13 +328,17 @@ fn faults_at_one_anchor_are_injected_in_list_order() {
 #[test]
 fn custom_faults_reach_a_running_process_and_the_disk_of_a_crashed_one() {
     let script = || vec![(Start, vec![Write("one"), Write("two"), Fsync]), (Intervene, vec![Send(B, "ouch")])];
-    let poke = |millis| Fault::Intervention { node: A, place: at(millis), key: "poke", arguments: vec![] };
-    let lose = |millis| Fault::Intervention { node: A, place: at(millis), key: "lose-record", arguments: vec![] };
+    let poke = |millis| Fault::CustomFault { node: A, injection_point: at(millis), key: "poke", arguments: vec![] };
+    let lose =
+        |millis| Fault::CustomFault { node: A, injection_point: at(millis), key: "lose-record", arguments: vec![] };
     let played = stage(&[script(), vec![]]).fault(poke(10)).run();
     assert!(played.trace.applied(0));
     assert_eq!(played.lines_of(A)[5..], ["10ms a is struck by 0", "10ms a sends a:ouch.0:b*1"]);
-    let down =
-        stage(&[script(), vec![]]).fault(Fault::Crash { node: A, place: at(10) }).fault(lose(20)).fault(poke(20)).run();
+    let down = stage(&[script(), vec![]])
+        .fault(Fault::Crash { node: A, injection_point: at(10) })
+        .fault(lose(20))
+        .fault(poke(20))
+        .run();
     assert!(down.trace.applied(1) && !down.trace.applied(2));
     assert_eq!(down.disk(A), ["one"]);
 }

@@ -146,7 +146,7 @@ fn healing_does_not_shorten_a_delay() {
 #[test]
 fn a_partition_does_not_affect_the_inbox_of_a_paused_node() {
     let script = || stage(&[later(5, vec![Send(B, "datagram"), Tell(B, "one"), Tell(B, "two")]), idle()]);
-    let pause = Fault::Pause { node: B, place: at(2), lasting: Span::millis(30) };
+    let pause = Fault::Pause { node: B, injection_point: at(2), lasting: Span::millis(30) };
     let played = script().fault(pause).fault(cut(&[&[A], &[B]], 10, None)).run();
     assert_eq!(played.seen(B), ["start", "datagram from a", "one from a", "two from a"]);
     assert!(played.lines().contains(&"32ms b gets a:two.0:b*1".to_string()));
@@ -169,7 +169,7 @@ fn a_pause_overlapping_a_short_partition_breaks_no_connection() {
     for (from, lasting) in [(8, 10), (11, 10), (13, 100), (2, 40)] {
         let played = script()
             .fault(cut(&[&[A], &[B]], 4, Some(8)))
-            .fault(Fault::Pause { node: B, place: at(from), lasting: Span::millis(lasting) })
+            .fault(Fault::Pause { node: B, injection_point: at(from), lasting: Span::millis(lasting) })
             .run();
         assert_eq!(played.seen(B), ["start", "one from a", "two from a"], "{from}+{lasting}");
         assert_eq!(played.seen(A), ["start", "fire wait", "fire again"], "{from}+{lasting}");
@@ -180,8 +180,8 @@ fn a_pause_overlapping_a_short_partition_breaks_no_connection() {
 fn a_node_that_restarts_behind_a_partition_is_heard_once_that_heals() {
     let played = stage(&[vec![(Start, vec![Tell(B, "hello")])], idle()])
         .fault(cut(&[&[A], &[B]], 10, Some(20)))
-        .fault(Fault::Crash { node: A, place: at(15) })
-        .fault(Fault::Restart { node: A, place: at(20) })
+        .fault(Fault::Crash { node: A, injection_point: at(15) })
+        .fault(Fault::Restart { node: A, injection_point: at(20) })
         .run();
     assert_eq!(played.seen(B).iter().filter(|seen| *seen == "hello from a").count(), 2);
     assert!(played.trace.end() < instant(40), "it waited for the connection timeout");
@@ -190,8 +190,8 @@ fn a_node_that_restarts_behind_a_partition_is_heard_once_that_heals() {
 #[test]
 fn a_second_pause_keeps_the_inbox_of_the_first() {
     let played = stage(&[vec![(Start, vec![Tell(B, "one"), Tell(B, "two")])], idle()])
-        .fault(Fault::Pause { node: B, place: at(1), lasting: Span::millis(4) })
-        .fault(Fault::Pause { node: B, place: at(5), lasting: Span::millis(2) })
+        .fault(Fault::Pause { node: B, injection_point: at(1), lasting: Span::millis(4) })
+        .fault(Fault::Pause { node: B, injection_point: at(5), lasting: Span::millis(2) })
         .run();
     assert_eq!(played.seen(B), ["start", "one from a", "two from a"]);
     assert_eq!(played.trace.end(), instant(7));
@@ -201,7 +201,7 @@ fn a_second_pause_keeps_the_inbox_of_the_first() {
 fn a_message_is_dropped_even_while_its_receiver_is_paused() {
     let script = || stage(&[later(5, vec![Send(B, "one")]), idle()]);
     let played = script()
-        .fault(Fault::Pause { node: B, place: at(2), lasting: Span::millis(30) })
+        .fault(Fault::Pause { node: B, injection_point: at(2), lasting: Span::millis(30) })
         .fault(Fault::Drop { message: first(A, "one", B) })
         .run();
     assert!(played.lines().contains(&"6ms b loses a:one.0:b*1 (Dropped)".to_string()));
@@ -210,11 +210,11 @@ fn a_message_is_dropped_even_while_its_receiver_is_paused() {
 #[test]
 fn a_crash_breaks_connections_at_both_ends() {
     let script = || stage(&[later(5, vec![Tell(B, "one")]), vec![(Receive("one"), vec![Tell(A, "two")])]]);
-    let played = script().fault(Fault::Crash { node: B, place: at(20) }).run();
+    let played = script().fault(Fault::Crash { node: B, injection_point: at(20) }).run();
     assert_eq!(played.seen(A), ["start", "fire wait", "two from b", "lost b"]);
     assert!(played.lines().contains(&"21ms a is told that b is gone".to_string()));
     // In-flight messages are lost in both directions.
-    let midway = script().link(B, A, Span::millis(30)).fault(Fault::Crash { node: B, place: at(20) }).run();
+    let midway = script().link(B, A, Span::millis(30)).fault(Fault::Crash { node: B, injection_point: at(20) }).run();
     assert_eq!(midway.seen(A), ["start", "fire wait", "lost b"]);
     assert!(midway.lines().contains(&"20ms a loses b:two.0:a*1 (ConnectionBroken)".to_string()));
 }
@@ -222,16 +222,16 @@ fn a_crash_breaks_connections_at_both_ends() {
 #[test]
 fn a_power_loss_is_detected_only_by_timeout_or_restart() {
     let script = || stage(&[later(5, vec![Tell(B, "one")]), idle()]);
-    let power = Fault::PowerLoss { node: B, place: at(20), kept: 0 };
+    let power = Fault::PowerLoss { node: B, injection_point: at(20), kept: 0 };
     assert!(script().fault(power.clone()).run().lines().contains(&"70ms a is told that b is gone".to_string()));
-    let back = script().fault(power).fault(Fault::Restart { node: B, place: at(30) }).run();
+    let back = script().fault(power).fault(Fault::Restart { node: B, injection_point: at(30) }).run();
     assert!(back.lines().contains(&"31ms a is told that b is gone".to_string()), "{:#?}", back.lines());
 }
 
 #[test]
 fn a_crash_behind_a_partition_is_detected_by_timeout_or_on_healing() {
     let script = || stage(&[later(5, vec![Tell(B, "one")]), idle()]);
-    let crash = Fault::Crash { node: B, place: at(20) };
+    let crash = Fault::Crash { node: B, injection_point: at(20) };
     let permanent = script().fault(cut(&[&[A], &[B]], 15, None)).fault(crash.clone()).run();
     assert!(permanent.lines().contains(&"70ms a is told that b is gone".to_string()));
     let healed = script().fault(cut(&[&[A], &[B]], 15, Some(20))).fault(crash).run();
@@ -253,14 +253,17 @@ fn a_connection_ends_before_the_next_one_begins() {
         .link(B, A, Span::millis(8))
     };
     let crash = |stage: Stage| {
-        stage.fault(Fault::Crash { node: B, place: at(20) }).fault(Fault::Restart { node: B, place: at(20) })
+        stage
+            .fault(Fault::Crash { node: B, injection_point: at(20) })
+            .fault(Fault::Restart { node: B, injection_point: at(20) })
     };
     let played = crash(script()).run();
     assert_eq!(played.seen(A), ["start", "hello from b", "fire again", "lost b", "hello from b"]);
     assert_eq!(played.seen(B), ["start", "anew from a"]);
     assert!(played.lines().contains(&"22ms b loses a:stale.0:b*1 (ConnectionBroken)".to_string()));
     // The same holds if A is paused throughout.
-    let paused = crash(script()).fault(Fault::Pause { node: A, place: at(22), lasting: Span::millis(40) }).run();
+    let paused =
+        crash(script()).fault(Fault::Pause { node: A, injection_point: at(22), lasting: Span::millis(40) }).run();
     assert_eq!(paused.seen(A), ["start", "hello from b", "fire again", "lost b", "hello from b"]);
 }
 
@@ -270,9 +273,9 @@ fn a_restarted_node_gets_no_disconnects_from_before_its_crash() {
         || stage(&[vec![(Start, vec![Set("wait", Span::millis(5))]), (Fire("wait"), vec![Tell(B, "one")])], idle()]);
     let played = script()
         .link(B, A, Span::millis(10))
-        .fault(Fault::Crash { node: B, place: at(20) })
-        .fault(Fault::Crash { node: A, place: at(22) })
-        .fault(Fault::Restart { node: A, place: at(24) })
+        .fault(Fault::Crash { node: B, injection_point: at(20) })
+        .fault(Fault::Crash { node: A, injection_point: at(22) })
+        .fault(Fault::Restart { node: A, injection_point: at(24) })
         .until(Span::millis(28))
         .run();
     assert_eq!(played.seen(A), ["start"]);
@@ -281,7 +284,7 @@ fn a_restarted_node_gets_no_disconnects_from_before_its_crash() {
 #[test]
 fn a_connection_to_a_node_that_is_down_is_refused() {
     let script = || stage(&[later(5, vec![Tell(B, "one")]), idle()]);
-    let played = script().fault(Fault::Crash { node: B, place: at(1) }).run();
+    let played = script().fault(Fault::Crash { node: B, injection_point: at(1) }).run();
     assert_eq!(played.seen(A), ["start", "fire wait", "lost b"]);
     assert!(played.lines().contains(&"6ms b loses a:one.0:b*1 (ReceiverDown)".to_string()));
 }
@@ -328,12 +331,16 @@ fn any_fault() -> impl Strategy<Value = Fault> {
     let node = (0u8..2).prop_map(NodeId);
     let millis = 0u64..60;
     prop_oneof![
-        (node.clone(), millis.clone()).prop_map(|(node, from)| Fault::Crash { node, place: at(from) }),
-        (node.clone(), millis.clone()).prop_map(|(node, from)| Fault::PowerLoss { node, place: at(from), kept: 1 }),
-        (node.clone(), millis.clone()).prop_map(|(node, from)| Fault::Restart { node, place: at(from) }),
+        (node.clone(), millis.clone()).prop_map(|(node, from)| Fault::Crash { node, injection_point: at(from) }),
+        (node.clone(), millis.clone()).prop_map(|(node, from)| Fault::PowerLoss {
+            node,
+            injection_point: at(from),
+            kept: 1
+        }),
+        (node.clone(), millis.clone()).prop_map(|(node, from)| Fault::Restart { node, injection_point: at(from) }),
         (node, millis.clone(), 0u64..40).prop_map(|(node, from, lasting)| Fault::Pause {
             node,
-            place: at(from),
+            injection_point: at(from),
             lasting: Span::millis(lasting)
         }),
         (millis.clone(), proptest::option::of(0u64..40), any::<bool>(), any::<bool>()).prop_map(

@@ -31,19 +31,19 @@ pub fn scenario(protocol: &'static dyn Protocol, parameters: &[(&str, &str)], fa
 fn every_lease_scenario_has_its_expected_verdicts() {
     for listed in CATALOGUE.scenarios() {
         let run = Run::of(listed.scenario());
-        for expectation in listed.entry.expected.iter() {
+        for expectation in listed.scenario_spec.expected.iter() {
             let result = run.verdicts.iter().find(|result| result.property.id == expectation.property);
             let verdict = &result.expect("a property").verdict;
             assert!(
                 listed.agrees(expectation.property, verdict),
                 "{}: {} {verdict:?}\n{}",
-                listed.entry.id,
+                listed.scenario_spec.id,
                 expectation.property,
-                faultline_scenario::transcript::transcript(&run, Some(listed.entry))
+                faultline_scenario::transcript::transcript(&run, Some(listed.scenario_spec))
             );
         }
         for (index, fault) in run.scenario.faults.iter().enumerate() {
-            assert!(run.trace.applied(index as u16), "{}: {fault:?} did not apply", listed.entry.id);
+            assert!(run.trace.applied(index as u16), "{}: {fault:?} did not apply", listed.scenario_spec.id);
         }
     }
 }
@@ -56,8 +56,8 @@ fn a_run_is_a_pure_function_of_its_scenario() {
         let again = Run::of(listed.scenario());
         assert_eq!(once.digest, again.digest);
         assert_eq!(steps(&once), steps(&again));
-        let other = Run::of(Scenario { seed: listed.entry.seed + 1, ..listed.scenario() });
-        assert_ne!(once.digest, other.digest, "{} does not depend on its seed", listed.entry.id);
+        let other = Run::of(Scenario { seed: listed.scenario_spec.seed + 1, ..listed.scenario() });
+        assert_ne!(once.digest, other.digest, "{} does not depend on its seed", listed.scenario_spec.id);
     }
 }
 

@@ -33,7 +33,7 @@ fn noted(scenario: &Scenario) -> Vec<Vec<Seen>> {
             let node = &world.nodes()[index];
             let clock = world.clock(NodeId(index as u8));
             let conditions = node.conditions(clock.monotonic(world.now()));
-            (node.face(), world.status(NodeId(index as u8)), conditions, clock.clone())
+            (node.status(), world.status(NodeId(index as u8)), conditions, clock.clone())
         });
         let now: Vec<Seen> = now.collect();
         let events = recording.trace.events.len();
@@ -53,7 +53,7 @@ fn scenarios() -> Vec<Scenario> {
         ..scenario(&Lease, &[("turns", "60"), ("clients", "5")], faults)
     };
     let mut all: Vec<Scenario> =
-        Lease.entries().iter().filter_map(|entry| crate::engine::runs::CATALOGUE.scenario_of(entry)).collect();
+        Lease.scenarios().iter().filter_map(|entry| crate::engine::runs::CATALOGUE.scenario_of(entry)).collect();
     all.push(long(&[]));
     all.push(long(&[
         "crash=s@100ms",
@@ -82,7 +82,8 @@ fn replayed_scenes_match_the_original_run() {
         assert_eq!(noted.len(), run.len() as usize);
         events += noted.len();
         let agrees = |scene: faultline_scenario::run::Scene, how: &str| {
-            let found: Vec<Seen> = scene.nodes.into_iter().map(|n| (n.face, n.status, n.conditions, n.clock)).collect();
+            let found: Vec<Seen> =
+                scene.nodes.into_iter().map(|n| (n.role_status, n.status, n.conditions, n.clock)).collect();
             assert_eq!(found, noted[scene.event as usize], "{how} {} at {}", scene.event, scene.at);
         };
         run.scenes().for_each(|scene| agrees(scene, "in order"));
@@ -120,8 +121,8 @@ fn steps_events_and_messages_are_cross_referenced() {
                     assert_eq!(message.name.to, step.node);
                     assert!(message.sent < index);
                 }
-                StepKind::Strike(fault) | StepKind::Heal(fault) => {
-                    assert!(trace.struck[usize::from(fault)].contains(&index));
+                StepKind::Inject(fault) | StepKind::Heal(fault) => {
+                    assert!(trace.injected[usize::from(fault)].contains(&index));
                 }
                 _ => {}
             }
@@ -184,7 +185,7 @@ fn recorded_intervals_match_node_conditions() {
 /// Whether the step is a network fault, which is recorded at a node without acting on it.
 fn is_network_fault(run: &Run, step: Step) -> bool {
     match step.kind {
-        StepKind::Strike(fault) | StepKind::Heal(fault) => run.scenario.faults[usize::from(fault)].node().is_none(),
+        StepKind::Inject(fault) | StepKind::Heal(fault) => run.scenario.faults[usize::from(fault)].node().is_none(),
         _ => false,
     }
 }

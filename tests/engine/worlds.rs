@@ -56,10 +56,10 @@ fn states_with_different_futures_have_different_fingerprints() {
     let plain = fingerprints_at(&stage, &[5])[0];
     for (what, fault) in [
         ("a cut", Fault::Partition { groups: vec![vec![A], vec![B]], one_way: false, at: instant(5), lasting: None }),
-        ("a pause", Fault::Pause { node: A, place: at(4), lasting: Span::seconds(1) }),
-        ("a crash", Fault::Crash { node: A, place: at(4) }),
-        ("a clock's rate", Fault::ClockRate { node: A, place: at(5), error_ppm: 100 }),
-        ("a clock's jump", Fault::ClockJump { node: A, place: at(4), by_micros: 1 }),
+        ("a pause", Fault::Pause { node: A, injection_point: at(4), lasting: Span::seconds(1) }),
+        ("a crash", Fault::Crash { node: A, injection_point: at(4) }),
+        ("a clock's rate", Fault::ClockRate { node: A, injection_point: at(5), error_ppm: 100 }),
+        ("a clock's jump", Fault::ClockJump { node: A, injection_point: at(4), by_micros: 1 }),
         ("a late message", Fault::Delay { message: first(A, "ping", B), by: Span::millis(30) }),
     ] {
         let other = fingerprints_at(&stage.clone().fault(fault), &[5])[0];
@@ -70,7 +70,8 @@ fn states_with_different_futures_have_different_fingerprints() {
 #[test]
 fn a_pending_disconnect_is_part_of_the_state() {
     let script = [vec![(Start, vec![Tell(B, "told")])], vec![]];
-    let crash = |from| stage(&script).fault(Fault::Crash { node: B, place: at(from) }).link(B, A, Span::millis(10));
+    let crash =
+        |from| stage(&script).fault(Fault::Crash { node: B, injection_point: at(from) }).link(B, A, Span::millis(10));
     let [pending, told] = fingerprints_at(&crash(5), &[6, 16])[..] else { panic!("two") };
     assert_ne!(pending, told);
 }

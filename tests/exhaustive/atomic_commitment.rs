@@ -14,11 +14,11 @@ fn space_with_one_crash(link: &str, property: &str, names: &[&str]) -> StateSpac
     let topology = scenario.protocol.topology(&scenario.values);
     let crash = |name: &&str| {
         let node = Some(topology.named(name).unwrap());
-        Allowance { allowed: FaultKind::Crash, node, intervention: None, most: 1 }
+        Allowance { allowed: FaultKind::Crash, node, custom_fault: None, most: 1 }
     };
     let budget = Budget::new(names.iter().map(crash).collect(), 1).unwrap();
     let properties = vec![scenario.property(property).unwrap()];
-    model_check::state_space(&scenario, properties, TimerRule::Patient, budget)
+    model_check::state_space(&scenario, properties, TimerRule::WhenIdle, budget)
 }
 
 /// A model with atomic handlers: no node crashes between two effects of one handler.
@@ -70,7 +70,7 @@ impl Model for AtomicHandlers {
 #[test]
 fn three_phase_commit_is_safe_without_faults() {
     for participants in [2, 3] {
-        holds(&format!("1/3pc?participants={participants}"), "agreement", TimerRule::Patient, NO_FAULTS);
+        holds(&format!("1/3pc?participants={participants}"), "agreement", TimerRule::WhenIdle, NO_FAULTS);
     }
 }
 
@@ -78,7 +78,7 @@ fn three_phase_commit_is_safe_without_faults() {
 fn a_crash_between_two_sends_breaks_three_phase_commit() {
     for participants in [2, 3] {
         let link = format!("1/3pc?participants={participants}");
-        let path = counterexample(&link, "agreement", TimerRule::Patient, &[(FaultKind::Crash, 1)]);
+        let path = counterexample(&link, "agreement", TimerRule::WhenIdle, &[(FaultKind::Crash, 1)]);
         assert_eq!(
             path.iter().filter(|step| step.contains("; c crashes after 1 of its effects")).count(),
             1,
@@ -118,32 +118,32 @@ fn premature_timeouts_break_three_phase_commit_without_faults() {
 fn two_lost_messages_break_three_phase_commit_and_one_does_not() {
     // Decisions are retransmitted only after the participants have timed out.
     let link = "1/3pc?participants=2&decision-retry=10s";
-    holds(link, "agreement", TimerRule::Patient, &[(FaultKind::Drop, 1)]);
-    let path = counterexample(link, "agreement", TimerRule::Patient, &[(FaultKind::Drop, 2)]);
+    holds(link, "agreement", TimerRule::WhenIdle, &[(FaultKind::Drop, 1)]);
+    let path = counterexample(link, "agreement", TimerRule::WhenIdle, &[(FaultKind::Drop, 2)]);
     assert_eq!(path.iter().filter(|step| step.ends_with("is dropped")).count(), 2, "{path:?}");
 }
 
 #[test]
 fn the_termination_protocol_survives_crashes() {
-    holds("1/3pc?participants=2&termination=on", "agreement", TimerRule::Patient, &[(FaultKind::Crash, 2)]);
-    holds("1/3pc?participants=3&termination=on", "agreement", TimerRule::Patient, &[(FaultKind::Crash, 1)]);
+    holds("1/3pc?participants=2&termination=on", "agreement", TimerRule::WhenIdle, &[(FaultKind::Crash, 2)]);
+    holds("1/3pc?participants=3&termination=on", "agreement", TimerRule::WhenIdle, &[(FaultKind::Crash, 1)]);
 }
 
 // Two-phase commit.
 
 #[test]
 fn two_phase_commit_agrees_under_crashes_drops_and_duplicates() {
-    holds("1/2pc?participants=3", "agreement", TimerRule::Patient, &[(FaultKind::Crash, 1)]);
+    holds("1/2pc?participants=3", "agreement", TimerRule::WhenIdle, &[(FaultKind::Crash, 1)]);
     let losses = [(FaultKind::Drop, 1), (FaultKind::Duplicate, 1)];
-    holds("1/2pc?participants=2", "agreement", TimerRule::Patient, &losses);
+    holds("1/2pc?participants=2", "agreement", TimerRule::WhenIdle, &losses);
 }
 
 #[test]
 fn databases_stay_in_doubt_until_the_coordinator_is_back() {
     let link = "1/2pc?participants=2";
-    let path = counterexample(link, "nobody-stays-in-doubt", TimerRule::Patient, &[(FaultKind::Crash, 1)]);
+    let path = counterexample(link, "nobody-stays-in-doubt", TimerRule::WhenIdle, &[(FaultKind::Crash, 1)]);
     assert!(path.iter().any(|step| step.contains("c crashes")), "{path:?}");
-    holds(link, "nobody-stays-in-doubt", TimerRule::Patient, NO_FAULTS);
+    holds(link, "nobody-stays-in-doubt", TimerRule::WhenIdle, NO_FAULTS);
 }
 
 #[test]
@@ -154,8 +154,8 @@ fn mistakes_of_two_phase_commit_break_agreement() {
         ("prepared-timeout-commit", [(FaultKind::Drop, 1)]),
     ] {
         let link = format!("1/2pc?participants=2&mistake={mistake}");
-        counterexample(&link, "agreement", TimerRule::Patient, &faults);
-        holds("1/2pc?participants=2", "agreement", TimerRule::Patient, &faults);
+        counterexample(&link, "agreement", TimerRule::WhenIdle, &faults);
+        holds("1/2pc?participants=2", "agreement", TimerRule::WhenIdle, &faults);
     }
 }
 
@@ -163,7 +163,7 @@ fn mistakes_of_two_phase_commit_break_agreement() {
 #[test]
 fn each_ordering_mistake_violates_its_property() {
     let power = [(FaultKind::PowerLoss, 1), (FaultKind::Restart, 1)];
-    let amnesia = [(FaultKind::Intervention, 1), (FaultKind::Crash, 1), (FaultKind::Restart, 1)];
+    let amnesia = [(FaultKind::CustomFault, 1), (FaultKind::Crash, 1), (FaultKind::Restart, 1)];
     for (mistake, more, property, faults) in [
         // Voting yes before the fsync, and sending Commit before the fsync.
         ("reply-before-fsync", "", "agreement", &power[..]),
@@ -174,13 +174,13 @@ fn each_ordering_mistake_violates_its_property() {
         ("release-after-vote", "&orders=2&at-once=2&rows=1", "locks-until-decision", NO_FAULTS),
     ] {
         let correct = format!("1/2pc?participants=2{more}");
-        counterexample(&format!("{correct}&mistake={mistake}"), property, TimerRule::Patient, faults);
-        let report = search_up_to(5_000, &correct, property, TimerRule::Patient, faults);
+        counterexample(&format!("{correct}&mistake={mistake}"), property, TimerRule::WhenIdle, faults);
+        let report = search_up_to(5_000, &correct, property, TimerRule::WhenIdle, faults);
         assert!(!report.findings[0].outcome.is_broken(), "{correct}: {:?}", report.findings);
     }
     // Acknowledging an unknown transaction.
     let buggy = "1/2pc?participants=2&mistake=acknowledge-unknown";
-    counterexample(buggy, "forgets-only-what-is-done", TimerRule::Patient, &amnesia);
+    counterexample(buggy, "forgets-only-what-is-done", TimerRule::WhenIdle, &amnesia);
 }
 
 #[test]
@@ -188,31 +188,31 @@ fn committing_on_a_majority_commits_without_a_vote() {
     // No faults; timers fire when idle.
     let correct = "1/2pc?participants=3&refuse=p3";
     let buggy = "1/2pc?participants=3&refuse=p3&mistake=commit-on-majority";
-    counterexample(buggy, "commit-needs-every-yes", TimerRule::Patient, NO_FAULTS);
-    holds(correct, "commit-needs-every-yes", TimerRule::Patient, NO_FAULTS);
+    counterexample(buggy, "commit-needs-every-yes", TimerRule::WhenIdle, NO_FAULTS);
+    holds(correct, "commit-needs-every-yes", TimerRule::WhenIdle, NO_FAULTS);
 }
 
 #[test]
 fn amnesia_breaks_agreement_and_crashes_with_restarts_do_not() {
     let restarts = [(FaultKind::Crash, 1), (FaultKind::Restart, 1)];
-    holds("1/2pc?participants=2", "agreement", TimerRule::Patient, &restarts);
+    holds("1/2pc?participants=2", "agreement", TimerRule::WhenIdle, &restarts);
     // A node loses a record while it is down: a participant its prepare record, or the coordinator its decision.
-    let amnesia = [restarts[0], restarts[1], (FaultKind::Intervention, 1)];
-    let path = counterexample("1/2pc?participants=2", "agreement", TimerRule::Patient, &amnesia);
+    let amnesia = [restarts[0], restarts[1], (FaultKind::CustomFault, 1)];
+    let path = counterexample("1/2pc?participants=2", "agreement", TimerRule::WhenIdle, &amnesia);
     assert!(path.iter().any(|step| step.contains(" is injected at ")), "{path:?}");
 }
 
 #[test]
 fn a_heuristic_decision_breaks_agreement() {
-    let path = counterexample("1/2pc?participants=2", "agreement", TimerRule::Patient, &[(FaultKind::Intervention, 1)]);
+    let path = counterexample("1/2pc?participants=2", "agreement", TimerRule::WhenIdle, &[(FaultKind::CustomFault, 1)]);
     assert!(path.iter().any(|step| step.starts_with("force-")), "{path:?}");
 }
 
 #[test]
 fn a_partition_blocks_two_phase_commit_only_until_it_heals() {
     for partition in [FaultKind::Partition, FaultKind::OneWayPartition] {
-        holds("1/2pc?participants=2", "agreement", TimerRule::Patient, &[(partition, 1)]);
-        holds("1/2pc?participants=2", "nobody-stays-in-doubt", TimerRule::Patient, &[(partition, 1)]);
+        holds("1/2pc?participants=2", "agreement", TimerRule::WhenIdle, &[(partition, 1)]);
+        holds("1/2pc?participants=2", "nobody-stays-in-doubt", TimerRule::WhenIdle, &[(partition, 1)]);
     }
 }
 
@@ -220,8 +220,8 @@ fn a_partition_blocks_two_phase_commit_only_until_it_heals() {
 fn pauses_do_not_break_two_phase_commit() {
     // Retransmissions to a paused node make the state space infinite, so this is not a proof.
     let report =
-        search_up_to(20_000, "1/2pc?participants=2", "agreement", TimerRule::Patient, &[(FaultKind::Pause, 1)]);
-    assert_eq!((report.end, &report.findings[0].outcome), (End::States, &Outcome::NotJudged));
+        search_up_to(20_000, "1/2pc?participants=2", "agreement", TimerRule::WhenIdle, &[(FaultKind::Pause, 1)]);
+    assert_eq!((report.end, &report.findings[0].outcome), (End::States, &Outcome::Undecided));
 }
 
 // 3PC's timeouts assume a synchronous network, so a pause or a partition has the effect of a premature timeout.
@@ -229,10 +229,10 @@ fn pauses_do_not_break_two_phase_commit() {
 #[test]
 fn one_pause_or_one_partition_breaks_three_phase_commit() {
     let link = "1/3pc?participants=2";
-    let path = counterexample(link, "agreement", TimerRule::Patient, &[(FaultKind::Pause, 1)]);
+    let path = counterexample(link, "agreement", TimerRule::WhenIdle, &[(FaultKind::Pause, 1)]);
     assert!(path.iter().any(|step| step.contains("pauses")), "{path:?}");
     for partition in [FaultKind::Partition, FaultKind::OneWayPartition] {
-        let path = counterexample(link, "agreement", TimerRule::Patient, &[(partition, 1)]);
+        let path = counterexample(link, "agreement", TimerRule::WhenIdle, &[(partition, 1)]);
         assert!(path.iter().any(|step| step.contains("partition of")), "{path:?}");
     }
 }
@@ -241,7 +241,7 @@ fn one_pause_or_one_partition_breaks_three_phase_commit() {
 fn results_do_not_depend_on_the_thread_count() {
     let properties = ["agreement", "nobody-stays-in-doubt", "every-order-is-answered"];
     let by =
-        |threads| search("1/2pc?participants=3", &properties, TimerRule::Patient, &[(FaultKind::Crash, 1)], threads);
+        |threads| search("1/2pc?participants=3", &properties, TimerRule::WhenIdle, &[(FaultKind::Crash, 1)], threads);
     let serial = by(1);
     for threads in [2, 4, 8] {
         let parallel = by(threads);
@@ -265,7 +265,7 @@ fn count_states(link: &str, rule: TimerRule, faults: &[(FaultKind, u8)], options
 /// The expected counts come from a search that stored unpacked states.
 #[test]
 fn packing_preserves_state_counts() {
-    let when_idle = TimerRule::Patient;
+    let when_idle = TimerRule::WhenIdle;
     let any = TimerRule::Any;
     let two = "1/2pc?participants=2";
     for exact in [false, true] {

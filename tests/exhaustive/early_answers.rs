@@ -6,10 +6,10 @@ use super::*;
 fn a_dead_end_violates_liveness_before_the_search_completes() {
     let answered = "every-order-is-answered";
     let faults = &[(FaultKind::Crash, 1)];
-    let early = search("1/2pc", &[answered], TimerRule::Patient, faults, 1);
+    let early = search("1/2pc", &[answered], TimerRule::WhenIdle, faults, 1);
     assert_eq!(early.end, End::Decided);
     assert!(matches!(early.findings[0].outcome, Outcome::Violated { trapped_among: Some(1), .. }));
-    let complete = search("1/2pc", &[answered, "agreement"], TimerRule::Patient, faults, 2);
+    let complete = search("1/2pc", &[answered, "agreement"], TimerRule::WhenIdle, faults, 2);
     assert_eq!(complete.end, End::Complete);
     assert!(complete.findings.iter().any(|finding| finding.id == answered && finding.outcome.is_broken()));
     assert!(early.distinct * 100 < complete.distinct);

@@ -21,13 +21,13 @@ fn no_violation_within(states_max: u32, link: &str, property: &str, rule: TimerR
 #[test]
 fn without_a_guard_a_duplicate_is_applied_twice() {
     let two = "1/tcc?participants=2";
-    counterexample(&format!("{two}&guard=off"), "no-effect-twice", TimerRule::Patient, ONE_DUPLICATE);
+    counterexample(&format!("{two}&guard=off"), "no-effect-twice", TimerRule::WhenIdle, ONE_DUPLICATE);
     for guard in ["seata", "dtm"] {
         no_violation_within(
             10_000,
             &format!("{two}&guard={guard}"),
             "no-effect-twice",
-            TimerRule::Patient,
+            TimerRule::WhenIdle,
             ONE_DUPLICATE,
         );
     }
@@ -48,7 +48,7 @@ fn without_a_cancel_record_a_late_try_takes_effect() {
 #[test]
 fn a_lost_message_leaves_no_order_half_confirmed_and_nothing_reserved() {
     for property in ["all-or-nothing-in-the-end", "nothing-stays-reserved", "never-both-ways"] {
-        holds("1/tcc?participants=2", property, TimerRule::Patient, ONE_DROP);
+        holds("1/tcc?participants=2", property, TimerRule::WhenIdle, ONE_DROP);
     }
 }
 
@@ -59,10 +59,10 @@ fn a_lost_message_leaves_no_order_half_confirmed_and_nothing_reserved() {
 fn one_payment_makes_a_compensation_impossible() {
     let is_stuck = |link: &str| {
         let scenario = Link::read(link, Catalogue(CATALOGUE)).unwrap().scenario;
-        let spend = Allowance { allowed: FaultKind::Intervention, node: None, intervention: Some("spend"), most: 1 };
+        let spend = Allowance { allowed: FaultKind::CustomFault, node: None, custom_fault: Some("spend"), most: 1 };
         let properties = vec![scenario.property("all-or-nothing-in-the-end").unwrap()];
         let budget = Budget::new(vec![spend], 1).unwrap();
-        let space = model_check::state_space(&scenario, properties, TimerRule::Patient, budget);
+        let space = model_check::state_space(&scenario, properties, TimerRule::WhenIdle, budget);
         let report = Search::new(&space, Options::default()).run();
         assert_eq!(report.end, End::Complete, "{link}");
         report.findings[0].outcome.is_broken()
@@ -78,11 +78,11 @@ fn one_payment_makes_a_compensation_impossible() {
 fn a_saga_completes_or_is_fully_compensated() {
     for style in ["orchestrated", "choreographed"] {
         let refused = format!("1/saga?participants=2&refuse=p2&style={style}");
-        holds(&refused, "all-or-nothing-in-the-end", TimerRule::Patient, ONE_DROP);
-        holds(&refused, "last-step-is-undone-first", TimerRule::Patient, ONE_DROP);
+        holds(&refused, "all-or-nothing-in-the-end", TimerRule::WhenIdle, ONE_DROP);
+        holds(&refused, "last-step-is-undone-first", TimerRule::WhenIdle, ONE_DROP);
     }
     let choreographed = "1/saga?participants=2&refuse=p2&style=choreographed";
-    holds(choreographed, "all-or-nothing-in-the-end", TimerRule::Patient, RESTARTS);
+    holds(choreographed, "all-or-nothing-in-the-end", TimerRule::WhenIdle, RESTARTS);
 }
 
 // Message-based transactions.
@@ -92,8 +92,8 @@ fn a_saga_completes_or_is_fully_compensated() {
 fn without_a_dedup_table_a_duplicate_is_applied_twice() {
     for protocol in ["outbox", "mq-transaction"] {
         let wrong = format!("1/{protocol}?mistake=no-inbox");
-        counterexample(&wrong, "no-effect-twice", TimerRule::Patient, ONE_DUPLICATE);
-        no_violation_within(10_000, &format!("1/{protocol}"), "no-effect-twice", TimerRule::Patient, ONE_DUPLICATE);
+        counterexample(&wrong, "no-effect-twice", TimerRule::WhenIdle, ONE_DUPLICATE);
+        no_violation_within(10_000, &format!("1/{protocol}"), "no-effect-twice", TimerRule::WhenIdle, ONE_DUPLICATE);
     }
 }
 
@@ -101,9 +101,9 @@ fn without_a_dedup_table_a_duplicate_is_applied_twice() {
 #[test]
 fn retries_recover_from_a_dropped_message() {
     for property in ["all-or-nothing-in-the-end", "acts-on-what-is-committed", "half-messages-stay-hidden"] {
-        holds("1/mq-transaction", property, TimerRule::Patient, ONE_DROP);
+        holds("1/mq-transaction", property, TimerRule::WhenIdle, ONE_DROP);
     }
     for property in ["told-or-given-up", "no-effect-twice"] {
-        holds("1/notify", property, TimerRule::Patient, ONE_DROP);
+        holds("1/notify", property, TimerRule::WhenIdle, ONE_DROP);
     }
 }

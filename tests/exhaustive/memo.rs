@@ -13,7 +13,7 @@ const FAULTS: [FaultKind; 8] = [
     FaultKind::Duplicate,
     FaultKind::Pause,
     FaultKind::Partition,
-    FaultKind::Intervention,
+    FaultKind::CustomFault,
 ];
 
 fn successors(space: &StateSpace, state: &WorldState) -> Vec<(String, u32, WorldState)> {
@@ -51,16 +51,16 @@ fn assert_same_walks(link: &str, rule: TimerRule, walks: u64, steps: u64) {
 
 #[test]
 fn the_memo_changes_no_transition_of_atomic_commitment_or_of_a_program() {
-    assert_same_walks("1/2pc", TimerRule::Patient, 4, 30);
+    assert_same_walks("1/2pc", TimerRule::WhenIdle, 4, 30);
     assert_same_walks("1/3pc?termination=on", TimerRule::Any, 4, 30);
-    assert_same_walks("1/saga", TimerRule::Patient, 4, 30);
-    assert_same_walks("1/own", TimerRule::Patient, 4, 30);
+    assert_same_walks("1/saga", TimerRule::WhenIdle, 4, 30);
+    assert_same_walks("1/own", TimerRule::WhenIdle, 4, 30);
 }
 
 /// Raft's heartbeats never repeat a node's state, so its components are of no use a few levels later.
 #[test]
 fn components_that_no_longer_recur_are_freed() {
-    let [shared, whole] = [(); 2].map(|()| state_space_of("1/raft", &["one-leader"], TimerRule::Patient, NO_FAULTS).1);
+    let [shared, whole] = [(); 2].map(|()| state_space_of("1/raft", &["one-leader"], TimerRule::WhenIdle, NO_FAULTS).1);
     let whole = whole.without_sharing();
     let [one, other] = [&shared, &whole].map(|space| {
         let report = Search::new(space, Options { states_max: 8_000, exact: true, ..Options::default() }).run();
@@ -73,7 +73,7 @@ fn components_that_no_longer_recur_are_freed() {
 #[test]
 fn the_memo_changes_no_transition_of_any_protocol() {
     for protocol in CATALOGUE {
-        assert_same_walks(&format!("1/{}", protocol.id()), TimerRule::Patient, 2, 30);
+        assert_same_walks(&format!("1/{}", protocol.id()), TimerRule::WhenIdle, 2, 30);
     }
 }
 
@@ -84,7 +84,7 @@ fn sharing_changes_no_search_of_any_protocol() {
         let link = format!("1/{}", protocol.id());
         let faults = kinds.map(|kind| (kind, 1));
         let [shared, whole] =
-            [(); 2].map(|()| state_space_of(&link, &non_liveness_properties(&link), TimerRule::Patient, &faults).1);
+            [(); 2].map(|()| state_space_of(&link, &non_liveness_properties(&link), TimerRule::WhenIdle, &faults).1);
         let [one, other] = [shared, whole.without_sharing()].map(|space| {
             let report = Search::new(&space, Options { states_max: 1_200, ..Options::default() }).run();
             (report.generated, report.depth, report.findings)
@@ -97,6 +97,6 @@ fn sharing_changes_no_search_of_any_protocol() {
 #[test]
 fn monitors_keep_their_bookkeeping_in_long_runs() {
     for link in ["1/2pc", "1/3pc", "1/tcc", "1/saga"] {
-        assert_same_walks(link, TimerRule::Patient, 30, 70);
+        assert_same_walks(link, TimerRule::WhenIdle, 30, 70);
     }
 }

@@ -25,7 +25,7 @@ fn reduction_preserves_shortest_counterexamples() {
         ("1/3pc?participants=2", &[(FaultKind::Partition, 1)]),
     ] {
         let options = Options { threads: 2, ..Options::default() };
-        let [all, reduced] = both(link, &["agreement"], TimerRule::Patient, faults, options);
+        let [all, reduced] = both(link, &["agreement"], TimerRule::WhenIdle, faults, options);
         assert!(all.findings.iter().any(|finding| finding.outcome.is_broken()), "{link}: {:?}", all.findings);
         assert_eq!(reduced.findings, all.findings, "{link}");
     }
@@ -33,13 +33,13 @@ fn reduction_preserves_shortest_counterexamples() {
 
 #[test]
 fn reduction_is_refused_for_liveness_properties() {
-    let (_, space) = state_space_of("1/2pc", &["nobody-stays-in-doubt"], TimerRule::Patient, NO_FAULTS);
+    let (_, space) = state_space_of("1/2pc", &["nobody-stays-in-doubt"], TimerRule::WhenIdle, NO_FAULTS);
     assert!(space.with_partial_order_reduction().is_none());
 }
 
 #[test]
 fn independent_actions_are_explored_in_one_order() {
-    let [all, reduced] = both("1/2pc?participants=4", &[], TimerRule::Patient, NO_FAULTS, Options::default());
+    let [all, reduced] = both("1/2pc?participants=4", &[], TimerRule::WhenIdle, NO_FAULTS, Options::default());
     assert_eq!((reduced.distinct, reduced.depth, reduced.end), (all.distinct, all.depth, all.end));
     assert!(reduced.generated * 2 < all.generated, "{} of {}", reduced.generated, all.generated);
 }
@@ -56,7 +56,7 @@ fn every_protocol_has_the_same_states_verdicts_and_counterexamples() {
         let link = format!("1/{}", protocol.id());
         let non_liveness_properties = non_liveness_properties(&link);
         for (rule, faults) in
-            [TimerRule::Patient, TimerRule::Any].into_iter().flat_map(|rule| budgets.map(|faults| (rule, faults)))
+            [TimerRule::WhenIdle, TimerRule::Any].into_iter().flat_map(|rule| budgets.map(|faults| (rule, faults)))
         {
             // With no properties, the reduction is largest.
             for properties in [&non_liveness_properties[..], &[]] {

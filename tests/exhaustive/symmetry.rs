@@ -6,7 +6,7 @@ use faultline_check::state_space::{Asymmetry, WorldState};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 const LOSSY: &[(FaultKind, u8)] = &[(FaultKind::Drop, 1), (FaultKind::Duplicate, 1)];
-const POWER: &[(FaultKind, u8)] = &[(FaultKind::PowerLoss, 1), (FaultKind::Restart, 1), (FaultKind::Intervention, 1)];
+const POWER: &[(FaultKind, u8)] = &[(FaultKind::PowerLoss, 1), (FaultKind::Restart, 1), (FaultKind::CustomFault, 1)];
 
 fn reduced(
     link: &str,
@@ -52,7 +52,7 @@ fn assert_bisimilar(link: &str, rule: TimerRule, faults: &[(FaultKind, u8)], sta
 
 #[test]
 fn permutations_of_the_acceptors_behave_alike() {
-    for (rule, faults) in [(TimerRule::Patient, LOSSY), (TimerRule::Any, POWER)] {
+    for (rule, faults) in [(TimerRule::WhenIdle, LOSSY), (TimerRule::Any, POWER)] {
         let (states, orbits) = assert_bisimilar("1/paxos", rule, faults, 1_500);
         assert!(orbits * 2 < states, "{orbits} of {states}");
     }
@@ -63,8 +63,8 @@ fn a_complete_search_has_the_same_verdicts_in_fewer_states() {
     let link = "1/paxos?proposers=1";
     let faults = &[(FaultKind::Drop, 1)];
     let properties = non_liveness_properties(link);
-    let all = search(link, &properties, TimerRule::Patient, faults, 1);
-    let space = reduced(link, &properties, TimerRule::Patient, faults).unwrap();
+    let all = search(link, &properties, TimerRule::WhenIdle, faults, 1);
+    let space = reduced(link, &properties, TimerRule::WhenIdle, faults).unwrap();
     let fewer = Search::new(&space, Options::default()).run().without_states();
     assert_eq!((fewer.end, fewer.depth, &fewer.findings), (End::Complete, all.depth, &all.findings));
     // Three acceptors have six permutations.
@@ -73,18 +73,18 @@ fn a_complete_search_has_the_same_verdicts_in_fewer_states() {
 
 #[test]
 fn it_is_refused_where_it_would_be_unsound() {
-    let refusal = |link, property, faults| reduced(link, &[property], TimerRule::Patient, faults).err();
+    let refusal = |link, property, faults| reduced(link, &[property], TimerRule::WhenIdle, faults).err();
     assert_eq!(refusal("1/raft", "one-leader", NO_FAULTS), Some(Asymmetry::Nodes));
     assert_eq!(refusal("1/paxos?mistake=any-value", "one-value", NO_FAULTS), Some(Asymmetry::Nodes));
     assert_eq!(refusal("1/paxos", "a-value-is-chosen", NO_FAULTS), Some(Asymmetry::Liveness));
     assert_eq!(refusal("1/paxos", "one-value", &[(FaultKind::Pause, 1)]), Some(Asymmetry::InterruptedBroadcast));
     assert_eq!(refusal("1/paxos", "one-value", &[(FaultKind::Partition, 1)]), Some(Asymmetry::Partition));
-    assert!(reduced("1/paxos", &[], TimerRule::Patient, NO_FAULTS).unwrap().with_partial_order_reduction().is_none());
+    assert!(reduced("1/paxos", &[], TimerRule::WhenIdle, NO_FAULTS).unwrap().with_partial_order_reduction().is_none());
 }
 
 /// The protocol and parameters of every scenario that declares interchangeable nodes.
 fn symmetric_links() -> BTreeSet<String> {
-    let entries = CATALOGUE.iter().flat_map(|protocol| protocol.entries());
+    let entries = CATALOGUE.iter().flat_map(|protocol| protocol.scenarios());
     let scenarios = entries.map(|entry| Link::read(&format!("1/{}", entry.id), Catalogue(CATALOGUE)).unwrap().scenario);
     let symmetric = scenarios.filter(|scenario| scenario.protocol.interchangeable(&scenario.values).len() > 1);
     symmetric
@@ -97,7 +97,7 @@ fn every_declaration_of_interchangeable_nodes_is_true() {
     let links = symmetric_links();
     assert!(!links.is_empty());
     for link in links {
-        assert_bisimilar(&link, TimerRule::Patient, LOSSY, 4_000);
+        assert_bisimilar(&link, TimerRule::WhenIdle, LOSSY, 4_000);
         assert_bisimilar(&link, TimerRule::Any, POWER, 2_000);
     }
 }
@@ -107,8 +107,8 @@ fn counterexamples_are_as_short_and_replay() {
     for (link, property) in
         [("1/paxos?mistake=half", "announced-is-chosen"), ("1/paxos?mistake=own-value", "one-value")]
     {
-        let shortest = counterexample(link, property, TimerRule::Patient, NO_FAULTS);
-        let space = reduced(link, &[property], TimerRule::Patient, NO_FAULTS).unwrap();
+        let shortest = counterexample(link, property, TimerRule::WhenIdle, NO_FAULTS);
+        let space = reduced(link, &[property], TimerRule::WhenIdle, NO_FAULTS).unwrap();
         let report = Search::new(&space, Options { threads: 2, ..Options::default() }).run();
         assert_eq!(report.findings[0].outcome.path().unwrap().steps.len(), shortest.len(), "{link}");
         let scenario = Link::read(link, Catalogue(CATALOGUE)).unwrap().scenario;

@@ -22,7 +22,7 @@ fn successors(space: &StateSpace, state: &WorldState) -> Vec<(String, WorldState
 /// which the verdicts differ.
 fn divergence(scenario: &Scenario, seed: u64) -> Option<String> {
     let budget = FAULTS.iter().fold(Budget::default(), |budget, (allowed, most)| budget.with(*allowed, *most));
-    let [when_idle, any] = [TimerRule::Patient, TimerRule::Any]
+    let [when_idle, any] = [TimerRule::WhenIdle, TimerRule::Any]
         .map(|rule| model_check::state_space(scenario, scenario.properties().collect(), rule, budget.clone()));
     // Several actions can have one name, so the replay keeps all candidates.
     let mut state = when_idle.initial_states().remove(0);
@@ -81,13 +81,13 @@ fn frozen_clocks_refute_cache_convergence_but_never_prove_it() {
 
 #[test]
 fn the_replay_notices_a_lease_that_does_not_expire() {
-    let (scenario, _) = state_space_of("1/redis-lock?work=40s&retry=1min", &[], TimerRule::Patient, NO_FAULTS);
+    let (scenario, _) = state_space_of("1/redis-lock?work=40s&retry=1min", &[], TimerRule::WhenIdle, NO_FAULTS);
     assert!((0..20).any(|seed| divergence(&scenario, seed).is_some()));
 }
 
 #[test]
 fn any_replays_when_idle_runs_wherever_it_is_accepted() {
-    let scenarios = Catalogue(CATALOGUE).scenarios().map(|listed| (listed.entry.id, listed.scenario()));
+    let scenarios = Catalogue(CATALOGUE).scenarios().map(|listed| (listed.scenario_spec.id, listed.scenario()));
     let accepted: Vec<_> =
         scenarios.filter(|(_, scenario)| timer_conflict(scenario, TimerRule::Any).is_none()).collect();
     assert!(accepted.len() > 150, "{}", accepted.len());

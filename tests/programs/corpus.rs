@@ -17,7 +17,7 @@ fn every_witness_is_inside_the_assumptions_and_violates_only_the_broken_design()
 
         let scenario = &run.scenario;
         let assumptions = in_force(scenario, &run.topology);
-        let is_action = |fault: &Fault| matches!(fault, Fault::Intervention { key, .. } if scenario.protocol.requests().contains(key));
+        let is_action = |fault: &Fault| matches!(fault, Fault::CustomFault { key, .. } if scenario.protocol.requests().contains(key));
         let counted = scenario.faults.iter().filter(|fault| !fault.is_recovery() && !is_action(fault));
         assert!(counted.count() == usize::from(faults) && faults <= assumptions.faults, "{file}");
         assert!(scenario.faults.iter().all(|fault| breach(&assumptions, fault).is_none()), "{file}");

@@ -70,8 +70,7 @@ impl Granted {
 
     fn contains(&self, run: &Run, is_liveness: bool, violation: Instant) -> bool {
         let Scenario { faults, protocol, .. } = &run.scenario;
-        let is_action =
-            |it: &&Fault| matches!(it, Fault::Intervention { key, .. } if protocol.requests().contains(key));
+        let is_action = |it: &&Fault| matches!(it, Fault::CustomFault { key, .. } if protocol.requests().contains(key));
         let is_counted = |it: &&Fault| !(it.is_recovery() || it.is_free_choice() || matches!(it, Fault::First { .. }));
         let count =
             faults.iter().filter(is_counted).count() - faults.iter().filter(is_action).count().min(self.actions);
@@ -81,7 +80,7 @@ impl Granted {
             if is_endless(it) { self.allows_endless_partition } else { breach(&self.assumptions, it).is_none() }
         };
         let of_disks =
-            |wanted| faults.iter().filter(move |it| matches!(it, Fault::Intervention { key, .. } if *key == wanted));
+            |wanted| faults.iter().filter(move |it| matches!(it, Fault::CustomFault { key, .. } if *key == wanted));
         let has_resumed = of_disks(STALL)
             .filter_map(Fault::node)
             .all(|node| self.may_stay_stalled.contains(&node) || of_disks(RESUME).any(|it| it.node() == Some(node)));
@@ -161,7 +160,7 @@ fn assert_is_exact(beyond: &Beyond) {
     }
     for name in phrases.iter().filter_map(|it| it.strip_prefix("if ")?.strip_suffix(" never restarts")) {
         let node = run.topology.named(name).expect("a node");
-        let restart = Fault::Restart { node, place: InjectionPoint::At(Instant::START + scenario.until) };
+        let restart = Fault::Restart { node, injection_point: InjectionPoint::At(Instant::START + scenario.until) };
         assert!(holds([&scenario.faults[..], &[restart]].concat()), "{name} may restart: {context}");
     }
 }

@@ -24,8 +24,8 @@ fn sources() -> Vec<(String, String)> {
         }
     }
     for listed in KNOWN.scenarios() {
-        for expected in listed.entry.expected.iter() {
-            sources.push((format!("{} {}", listed.entry.id, expected.property), expected.because.to_owned()));
+        for expected in listed.scenario_spec.expected.iter() {
+            sources.push((format!("{} {}", listed.scenario_spec.id, expected.property), expected.because.to_owned()));
         }
     }
     sources

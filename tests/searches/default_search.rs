@@ -171,7 +171,7 @@ fn protocols_declare_only_properties_faults_and_timeouts_that_they_have() {
         }
         let values = faultline_scenario::Scenario::of(*protocol).values;
         for key in protocol.assumptions(&values, &protocol.topology(&values)).excluded {
-            assert!(protocol.interventions().iter().any(|own| own.key == key), "{}: {key}", protocol.id());
+            assert!(protocol.custom_faults().iter().any(|own| own.key == key), "{}: {key}", protocol.id());
         }
         for key in protocol.key_timeouts() {
             assert!(protocol.parameters().iter().any(|parameter| parameter.key == *key), "{}: {key}", protocol.id());
@@ -219,15 +219,15 @@ mod release {
     fn known_violations(listed: Listed) -> Vec<&'static str> {
         let is_violated = |id: &&str| listed.expected(id).is_some_and(|expected| expected.word() == "violated");
         let violated: Vec<_> = listed.scenario().properties().map(|property| property.id).filter(is_violated).collect();
-        match listed.entry.faults.len() {
-            1 | 2 if violated.contains(&listed.entry.about) => vec![listed.entry.about],
+        match listed.scenario_spec.faults.len() {
+            1 | 2 if violated.contains(&listed.scenario_spec.about) => vec![listed.scenario_spec.about],
             1 | 2 => violated,
             _ => Vec::new(),
         }
     }
 
     fn is_rediscovered(listed: Listed, known: &[&str]) -> bool {
-        let mut link = Link { entry: Some(listed.entry), ..Link::of(listed.scenario()) };
+        let mut link = Link { scenario_spec: Some(listed.scenario_spec), ..Link::of(listed.scenario()) };
         link.scenario.faults.clear();
         finds(&link, known)
     }
@@ -276,7 +276,7 @@ mod release {
         let scenarios = KNOWN.scenarios().map(|listed| (listed, known_violations(listed)));
         let scenarios: Vec<_> = scenarios.filter(|(_, known)| !known.is_empty()).collect();
         let missed = scenarios.iter().filter(|(listed, known)| !is_rediscovered(*listed, known));
-        let missed: Vec<&str> = missed.map(|(listed, _)| listed.entry.id).collect();
+        let missed: Vec<&str> = missed.map(|(listed, _)| listed.scenario_spec.id).collect();
         assert_eq!(missed, MISSES);
         let documented = include_str!("../../docs/internals/search-algorithms.md");
         assert!(MISSES.iter().all(|id| documented.contains(id)), "docs/internals/search-algorithms.md lacks a miss");

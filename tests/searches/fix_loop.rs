@@ -48,8 +48,8 @@ fn verdict(state: &State, property: &str) -> Option<Verdict> {
 
 /// The payment example with its counterexample on the screen, while the search goes on.
 fn charged_twice() -> State {
-    let state = search_until(page("1/own?view=search"), |state| state.bench.beside.is_some());
-    assert!(state.bench.beside.is_some() && !state.bench.run.scenario.faults.is_empty());
+    let state = search_until(page("1/own?view=search"), |state| state.player.saved_run.is_some());
+    assert!(state.player.saved_run.is_some() && !state.player.run.scenario.faults.is_empty());
     state
 }
 
@@ -60,17 +60,17 @@ fn apply_fix(state: &State, property: Option<&str>) -> (String, State) {
 
 fn is_searching_the_run(state: &State) -> bool {
     let search = state.default_search().expect("the result is open");
-    search.is_in_progress() && search.answer.is_none() && search.asked.scenario == state.bench.run.scenario
+    search.is_in_progress() && search.answer.is_none() && search.asked.scenario == state.player.run.scenario
 }
 
 #[test]
 fn a_fix_replays_the_counterexample_while_the_design_is_searched() {
     let shown = charged_twice();
-    let faults = shown.bench.run.scenario.faults.clone();
+    let faults = shown.player.run.scenario.faults.clone();
     for state in [after(&shown, Command::Keep), shown] {
         let fixed = state.after(Action::Change(ScenarioEdit::Set("send-key", Value::Choice("on")))).unwrap();
-        let run = &fixed.bench.run;
-        assert!(fixed.bench.beside.is_none() && run.scenario.faults == faults && run.trace.applied(0));
+        let run = &fixed.player.run;
+        assert!(fixed.player.saved_run.is_none() && run.scenario.faults == faults && run.trace.applied(0));
         assert!(!run.verdicts.iter().any(fails) && run.origin().unwrap().verdicts.iter().any(fails));
 
         let search = fixed.default_search().unwrap();
@@ -80,10 +80,10 @@ fn a_fix_replays_the_counterexample_while_the_design_is_searched() {
         let paired = fixed.after(Action::Picture(Diagram::Pair)).unwrap();
         assert_eq!(paired.default_search().unwrap().number, search.number);
         let shared = page(&address::to_share(&paired, false).to_string());
-        assert!(shared.bench.run.scenario == run.scenario && shared.diagram() == Diagram::Pair);
+        assert!(shared.player.run.scenario == run.scenario && shared.diagram() == Diagram::Pair);
 
         let reloaded = page(&address::of(&fixed));
-        assert!(reloaded.bench.run.scenario == search.asked.scenario && is_searching_the_run(&reloaded));
+        assert!(reloaded.player.run.scenario == search.asked.scenario && is_searching_the_run(&reloaded));
     }
 }
 
@@ -92,38 +92,38 @@ fn undoing_a_fix_searches_the_old_design_again() {
     let (name, fixed) = apply_fix(&charged_twice(), None);
     assert_eq!(name, "Turn on SEND_KEY");
     let undone = fixed.after(Action::Undo).unwrap();
-    assert!(undone.bench.run.scenario == page("1/own").bench.run.scenario && is_searching_the_run(&undone));
+    assert!(undone.player.run.scenario == page("1/own").player.run.scenario && is_searching_the_run(&undone));
 }
 
 #[test]
 fn an_edited_program_is_searched_without_the_counterexample() {
     let state = charged_twice();
     let edited = compile(&format!("{}# edited\n", EXAMPLES[0].source)).unwrap();
-    let design = carried(&without_counterexample(&state.bench), edited);
-    let state = state.after(rerun(&state.bench, design)).unwrap();
-    assert!(state.bench.run.scenario.faults.is_empty() && is_searching_the_run(&state));
+    let design = carried(&without_counterexample(&state.player), edited);
+    let state = state.after(rerun(&state.player, design)).unwrap();
+    assert!(state.player.run.scenario.faults.is_empty() && is_searching_the_run(&state));
 }
 
 #[test]
 fn editing_a_counterexample_keeps_it_and_opens_no_other() {
     let state = charged_twice();
-    let again = ScenarioEdit::Add(state.bench.run.scenario.faults.clone());
+    let again = ScenarioEdit::Add(state.player.run.scenario.faults.clone());
     let state = state.after(Action::Inject(again)).unwrap();
     assert_eq!(state.default_search().unwrap().trigger, Trigger::FaultEdit);
     let state = search_until(state, |state| verdict(state, "charged-once") == Some(Verdict::Violated));
-    assert!(state.bench.beside.is_none());
+    assert!(state.player.saved_run.is_none());
 }
 
 #[test]
 fn a_dismissed_counterexample_does_not_reopen_with_the_next_report() {
     let state = after(&charged_twice(), Command::Return);
     let state = search_until(state, |state| verdict(state, "charged-once") == Some(Verdict::Violated));
-    assert!(state.bench.beside.is_none());
+    assert!(state.player.saved_run.is_none());
 }
 
 #[test]
 fn a_search_from_a_counterexample_is_about_the_design() {
-    assert!(SubmittedTask::default_search(&charged_twice().bench, None).scenario.faults.is_empty());
+    assert!(SubmittedTask::default_search(&charged_twice().player, None).scenario.faults.is_empty());
 }
 
 #[test]
@@ -144,8 +144,8 @@ fn edits_are_not_searched_once_the_result_is_closed_or_in_an_embed() {
 
 #[test]
 fn a_counterexample_is_about_its_own_property_and_has_no_idle_fault() {
-    let state = search_until(page("1/leader-follower-semi-sync?view=search"), |state| state.bench.beside.is_some());
-    let run = &state.bench.run;
+    let state = search_until(page("1/leader-follower-semi-sync?view=search"), |state| state.player.saved_run.is_some());
+    let run = &state.player.run;
     assert_eq!(run.asked().unwrap().property.id, "writes-kept");
     assert_eq!(faultline_scenario::untriggered::untriggered(run).count(), 0);
 }
@@ -218,7 +218,7 @@ fn the_fixes_of_a_stale_cache_are_partial_unless_they_survive_and_never_repeat_a
     let mut designs = Vec::new();
     while let Some((name, status)) = offer(&state, "cache-agrees") {
         let name = name.to_owned();
-        let design = own_run(&state.bench).0.scenario.values.clone();
+        let design = own_run(&state.player).0.scenario.values.clone();
         assert!(!designs.contains(&design), "{design:?}");
         designs.push(design);
 
@@ -296,12 +296,12 @@ fn the_switch_that_survives_is_offered_and_its_check_is_the_search_that_follows(
 
     let check = for_worker(&state).unwrap().clone();
     let (_, early) = apply_fix(&state, None);
-    assert!(is_searching_the_run(&early) && early.bench.run.scenario == check.asked.scenario);
+    assert!(is_searching_the_run(&early) && early.player.run.scenario == check.asked.scenario);
     assert!(early.after(Action::Explore(Command::Lose(check.number))).is_none(), "the check is superseded");
 
     let checked = check_fixes(state.clone());
     assert_eq!(offer(&checked, "charged-once"), Some(("Turn on STORE", FixStatus::Survives)));
-    assert!(checked.bench.run == state.bench.run && checked.saying == state.saying);
+    assert!(checked.player.run == state.player.run && checked.announcement == state.announcement);
     assert_eq!(verdict(&follow(&checked, "charged-once"), "charged-once"), Some(Verdict::Verified));
 }
 
@@ -335,7 +335,7 @@ mod release {
         while state.default_search().and_then(|it| it.fix(Some(property))).is_some_and(|fix| fix.property == property) {
             state = search_until(apply_fix(&state, Some(property)).1, is_violated);
         }
-        (Link::of(own_run(&state.bench).0.scenario.clone()).to_string(), verdict(&state, property))
+        (Link::of(own_run(&state.player).0.scenario.clone()).to_string(), verdict(&state, property))
     }
 
     /// The remedies are those of each product's documentation.

@@ -14,7 +14,7 @@ fn scenario(id: &str) -> Scenario {
 }
 
 fn possible() -> impl Iterator<Item = (&'static str, Scenario)> {
-    let all = CATALOGUE.iter().flat_map(|protocol| protocol.entries()).map(|spec| (spec.id, scenario(spec.id)));
+    let all = CATALOGUE.iter().flat_map(|protocol| protocol.scenarios()).map(|spec| (spec.id, scenario(spec.id)));
     all.filter(|(_, scenario)| LoadTest::is_possible(scenario))
 }
 

@@ -19,27 +19,27 @@ const LIVE: &str = "nobody-stays-in-doubt";
 type Case = (&'static str, &'static str, TimerRule, &'static [(FaultKind, u8)]);
 
 const CASES: [Case; 12] = [
-    ("1/3pc?participants=2", SAFE, TimerRule::Patient, &[(FaultKind::Crash, 1)]),
-    ("1/3pc?participants=2&decision-retry=10s", SAFE, TimerRule::Patient, &[(FaultKind::Drop, 2)]),
-    ("1/2pc?participants=2", LIVE, TimerRule::Patient, &[(FaultKind::Crash, 1)]),
+    ("1/3pc?participants=2", SAFE, TimerRule::WhenIdle, &[(FaultKind::Crash, 1)]),
+    ("1/3pc?participants=2&decision-retry=10s", SAFE, TimerRule::WhenIdle, &[(FaultKind::Drop, 2)]),
+    ("1/2pc?participants=2", LIVE, TimerRule::WhenIdle, &[(FaultKind::Crash, 1)]),
     (
         "1/2pc?participants=2&mistake=reply-before-fsync",
         SAFE,
-        TimerRule::Patient,
+        TimerRule::WhenIdle,
         &[(FaultKind::PowerLoss, 1), (FaultKind::Restart, 1)],
     ),
-    ("1/2pc?participants=2&mistake=abort-after-commit-point", SAFE, TimerRule::Patient, &[(FaultKind::Drop, 1)]),
-    ("1/2pc?participants=2&mistake=prepared-timeout-abort", SAFE, TimerRule::Patient, &[(FaultKind::Drop, 1)]),
-    ("1/2pc?participants=2&mistake=prepared-timeout-commit", SAFE, TimerRule::Patient, &[(FaultKind::Drop, 1)]),
+    ("1/2pc?participants=2&mistake=abort-after-commit-point", SAFE, TimerRule::WhenIdle, &[(FaultKind::Drop, 1)]),
+    ("1/2pc?participants=2&mistake=prepared-timeout-abort", SAFE, TimerRule::WhenIdle, &[(FaultKind::Drop, 1)]),
+    ("1/2pc?participants=2&mistake=prepared-timeout-commit", SAFE, TimerRule::WhenIdle, &[(FaultKind::Drop, 1)]),
     ("1/2pc?participants=1&mistake=prepared-timeout-abort", SAFE, TimerRule::Any, &[]),
-    ("1/3pc?participants=2", SAFE, TimerRule::Patient, &[(FaultKind::Pause, 1)]),
-    ("1/3pc?participants=2", SAFE, TimerRule::Patient, &[(FaultKind::Partition, 1)]),
-    ("1/2pc?participants=2", SAFE, TimerRule::Patient, &[(FaultKind::Intervention, 1)]),
+    ("1/3pc?participants=2", SAFE, TimerRule::WhenIdle, &[(FaultKind::Pause, 1)]),
+    ("1/3pc?participants=2", SAFE, TimerRule::WhenIdle, &[(FaultKind::Partition, 1)]),
+    ("1/2pc?participants=2", SAFE, TimerRule::WhenIdle, &[(FaultKind::CustomFault, 1)]),
     (
         "1/2pc?participants=2",
         SAFE,
-        TimerRule::Patient,
-        &[(FaultKind::Crash, 1), (FaultKind::Restart, 1), (FaultKind::Intervention, 1)],
+        TimerRule::WhenIdle,
+        &[(FaultKind::Crash, 1), (FaultKind::Restart, 1), (FaultKind::CustomFault, 1)],
     ),
 ];
 
@@ -109,7 +109,7 @@ fn counterexamples_replay_as_schedules() {
 
 #[test]
 fn only_violations_have_counterexamples() {
-    let (scenario, space) = state_space_of(("1/2pc?participants=2", SAFE, TimerRule::Patient, &[]));
+    let (scenario, space) = state_space_of(("1/2pc?participants=2", SAFE, TimerRule::WhenIdle, &[]));
     let finding = finding(&space);
     assert_eq!(finding.outcome, Outcome::Holds);
     assert!(shown(&scenario, &space, &finding).is_none());
@@ -143,7 +143,7 @@ fn a_sliced_search_has_the_same_coverage_and_reports_it() {
         (report.distinct, report.generated, report.depth)
     );
     assert!(
-        search_report.verdicts.iter().all(|verdict| verdict.judged == VerdictSummary::Holds),
+        search_report.verdicts.iter().all(|verdict| verdict.summary == VerdictSummary::Holds),
         "{:?}",
         search_report.verdicts
     );
@@ -181,7 +181,7 @@ fn the_report_names_the_limit_reached() {
         "{}",
         search_report.sentence
     );
-    assert!(search_report.verdicts.iter().all(|verdict| verdict.judged == VerdictSummary::NotJudged));
+    assert!(search_report.verdicts.iter().all(|verdict| verdict.summary == VerdictSummary::Undecided));
 }
 
 #[test]

@@ -91,10 +91,10 @@ fn every_scenario_has_a_default_sweep() {
                 Dimension::Outage(_) => InputSlice::of(value).time::<Span>().is_ok(),
             };
             let values: Vec<&str> = axis.values.split(',').collect();
-            assert!(values.iter().all(is_valid), "{}: {axis:?}", listed.entry.id);
-            assert!((2..=VALUES_MAX).contains(&values.len()), "{}: {axis:?}", listed.entry.id);
+            assert!(values.iter().all(is_valid), "{}: {axis:?}", listed.scenario_spec.id);
+            assert!((2..=VALUES_MAX).contains(&values.len()), "{}: {axis:?}", listed.scenario_spec.id);
         }
-        assert_eq!(request.axes.len(), 2, "{}", listed.entry.id);
+        assert_eq!(request.axes.len(), 2, "{}", listed.scenario_spec.id);
     }
 }
 

@@ -35,7 +35,7 @@ fn request(link: &str, property: &str, faults: &str, at_most: u8, stop_condition
         properties,
         faults: faults.to_owned(),
         at_most: Some(at_most),
-        aim: stop_condition,
+        stop_condition,
         ..SearchRequest::of(&link)
     }
 }
@@ -44,8 +44,8 @@ fn assert_same_results(task: &Task, name: &str) {
     let TaskResult::Explored(alone) = answer(task, 1) else { panic!("a search") };
     for workers in [2, 5] {
         let TaskResult::Explored(together) = answer(task, workers) else { panic!("a search") };
-        assert_eq!(together.breaks, alone.breaks, "{workers} workers, {name}");
-        assert_eq!((together.standing, together.covered), (alone.standing, alone.covered), "{workers}, {name}");
+        assert_eq!(together.counterexamples, alone.counterexamples, "{workers} workers, {name}");
+        assert_eq!((together.status, together.covered), (alone.status, alone.covered), "{workers}, {name}");
     }
 }
 

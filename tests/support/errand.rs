@@ -77,7 +77,7 @@ impl Durable for Notes {
     fn apply(&mut self, record: &Noted) {
         self.0.push(record.0);
     }
-    fn intervene(&mut self, _key: &str, arguments: &[u32]) -> bool {
+    fn on_custom_fault(&mut self, _key: &str, arguments: &[u32]) -> bool {
         let before = self.0.len();
         self.0.retain(|errand| Some(errand) != arguments.first());
         self.0.len() < before
@@ -124,8 +124,8 @@ impl Role for Node {
 
     fn fire(&mut self, _timer: &Timeout, _turn: &mut Turn<Self>) {}
 
-    fn face(&self, _disk: &Notes) -> NodeStatus {
-        NodeStatus { word: Text::new("calm", "平静"), mood: StatusKind::Idle }
+    fn status(&self, _disk: &Notes) -> NodeStatus {
+        NodeStatus { word: Text::new("calm", "平静"), kind: StatusKind::Idle }
     }
 }
 
@@ -209,8 +209,8 @@ impl Protocol for Errand {
         let bad = values.choice("mood") == "very-bad" && values.number("workers") == 4;
         bad.then(|| Text::new("four workers are never in a very bad mood", "四个工人不会都心情极差"))
     }
-    fn interventions(&self) -> &'static [CustomFault] {
-        static INTERVENTIONS: [CustomFault; 1] = [CustomFault {
+    fn custom_faults(&self) -> &'static [CustomFault] {
+        static CUSTOM_FAULTS: [CustomFault; 1] = [CustomFault {
             key: "lose-note",
             name: Text::new("A note is lost", "笔记丢失"),
             help: Text::same(""),
@@ -223,7 +223,7 @@ impl Protocol for Errand {
                 maximum: 9,
             }],
         }];
-        &INTERVENTIONS
+        &CUSTOM_FAULTS
     }
     fn topology(&self, values: &Values) -> Topology {
         let workers = values.number("workers") as u8;
@@ -249,7 +249,7 @@ impl Protocol for Errand {
             id: "answered",
             kind: PropertyKind::Sometimes,
             title: Text::new("Somebody answers", "有人应答"),
-            says: VerdictTexts {
+            text: VerdictTexts {
                 so_far: Text::new("Nobody has answered yet", "还没有人应答"),
                 broken: Text::new("Nobody answered", "没有人应答"),
                 held: Text::new("Somebody answered", "有人应答了"),
@@ -270,7 +270,7 @@ impl Protocol for Errand {
     fn narrate(&self, _context: &EventContext) -> Option<Text> {
         None
     }
-    fn entries(&self) -> &'static [ScenarioSpec] {
+    fn scenarios(&self) -> &'static [ScenarioSpec] {
         static ENTRIES: [ScenarioSpec; 3] = [
             ScenarioSpec {
                 id: "errand-done",

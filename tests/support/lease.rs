@@ -120,7 +120,7 @@ impl Durable for Loans {
         }
     }
 
-    fn intervene(&mut self, key: &str, _arguments: &[u32]) -> bool {
+    fn on_custom_fault(&mut self, key: &str, _arguments: &[u32]) -> bool {
         let found = key == "lose-loans" && self.last_token > 0;
         if found {
             *self = Loans::default();
@@ -246,7 +246,7 @@ impl Role for Server {
         self.queue.retain(|waiting| *waiting != peer);
     }
 
-    fn intervene(&mut self, key: &str, arguments: &[u32], turn: &mut Turn<Server>) -> bool {
+    fn on_custom_fault(&mut self, key: &str, arguments: &[u32], turn: &mut Turn<Server>) -> bool {
         let Some(Leaseholder { node, token, .. }) = self.leaseholder else { return false };
         let found = key == "revoke" && *arguments == [number_of(node)];
         if found {
@@ -256,7 +256,7 @@ impl Role for Server {
         found
     }
 
-    fn face(&self, _disk: &Loans) -> NodeStatus {
+    fn status(&self, _disk: &Loans) -> NodeStatus {
         match (self.leaseholder, self.grace) {
             (Some(_), _) => NodeStatus::new("lent", "已借出", StatusKind::Busy),
             (None, true) => NodeStatus::new("waiting", "等待中", StatusKind::Waiting),
@@ -383,7 +383,7 @@ impl Role for Client {
         }
     }
 
-    fn face(&self, _disk: &Diskless) -> NodeStatus {
+    fn status(&self, _disk: &Diskless) -> NodeStatus {
         match (self.held, self.asking) {
             (Some(Held { until: Some(_), .. }), _) => NodeStatus::new("holds", "持有", StatusKind::Holding),
             (Some(_), _) => NodeStatus::new("granted", "已获批", StatusKind::Busy),
@@ -441,7 +441,7 @@ impl Role for Store {
         turn.send_connected(from, Message::Stored { token });
     }
 
-    fn face(&self, _disk: &Records<Written>) -> NodeStatus {
+    fn status(&self, _disk: &Records<Written>) -> NodeStatus {
         NodeStatus::new("ready", "就绪", StatusKind::Idle)
     }
 }
@@ -594,7 +594,7 @@ impl Definition for Lease {
     const MODELLED: &'static [Text] = &[Text::new("Fencing tokens.", "防护令牌。")];
     const NOT_MODELLED: &'static [Text] = &[Text::new("A replicated server.", "多副本服务器。")];
     const TERMS: &'static [Term] = terms![Message::TERMS, Loan::TERMS, Written::TERMS, Timer::TERMS];
-    const INTERVENTIONS: &'static [CustomFault] = &[
+    const CUSTOM_FAULTS: &'static [CustomFault] = &[
         CustomFault {
             key: "revoke",
             name: Text::new("An operator takes the lock away", "运维人员收回锁"),
@@ -616,7 +616,7 @@ impl Definition for Lease {
         SERVED.watched(|| watching((), served)),
         CONTENDED.watched(|| watching((), contended)),
     ];
-    const ENTRIES: &'static [ScenarioSpec] = ENTRIES;
+    const SCENARIOS: &'static [ScenarioSpec] = ENTRIES;
 
     fn topology(settings: &Settings) -> Topology {
         let fsync = Distribution::Uniform { from: Span::micros(300), to: Span::micros(900) };

@@ -97,7 +97,7 @@ impl Durable for Disk {
     fn apply(&mut self, record: &Word) {
         self.words.push(*record);
     }
-    fn intervene(&mut self, key: &str, _arguments: &[u32]) -> bool {
+    fn on_custom_fault(&mut self, key: &str, _arguments: &[u32]) -> bool {
         key == "lose-record" && self.words.pop().is_some()
     }
 }
@@ -152,11 +152,11 @@ impl Role for Puppet {
     fn disconnected(&mut self, peer: NodeId, turn: &mut Turn<Puppet>) {
         self.react(On::Disconnected, format!("lost {}", NAMES[peer.index()]), turn);
     }
-    fn intervene(&mut self, key: &str, _arguments: &[u32], turn: &mut Turn<Puppet>) -> bool {
+    fn on_custom_fault(&mut self, key: &str, _arguments: &[u32], turn: &mut Turn<Puppet>) -> bool {
         key == "poke" && self.react(On::Intervene, "poked".into(), turn)
     }
-    fn face(&self, _disk: &Disk) -> NodeStatus {
-        NodeStatus { word: Text::same("here"), mood: StatusKind::Idle }
+    fn status(&self, _disk: &Disk) -> NodeStatus {
+        NodeStatus { word: Text::same("here"), kind: StatusKind::Idle }
     }
 }
 
@@ -279,7 +279,7 @@ pub fn line(trace: &Trace, step: &Step) -> String {
         StepKind::Durable(index) => format!("has {} durable", local(trace.local(index).name)),
         StepKind::Disconnected(peer) => format!("is told that {} is gone", NAMES[peer.index()]),
         StepKind::Lose(index, loss) => format!("loses {} ({loss:?})", message(trace.message(index).name)),
-        StepKind::Strike(fault) => format!("is struck by {fault}"),
+        StepKind::Inject(fault) => format!("is struck by {fault}"),
         StepKind::Heal(fault) => format!("is healed of {fault}"),
         StepKind::Send(index) => format!("sends {}", message(trace.message(index).name)),
         StepKind::Write(index) => format!("writes {}", local(trace.local(index).name)),

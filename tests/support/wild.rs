@@ -56,7 +56,7 @@ pub fn any_fault(run: &Run, picks: Picks) -> Option<Fault> {
     // Half last about one message latency, the others up to the whole run.
     let scale = if long % 2 == 0 { topology.base_latency.as_micros() * 4 } else { end };
     let lasting = Span::micros(u64::from(long) * 997 % scale.max(1));
-    let (node, place) = match anchor(trace, when) {
+    let (node, injection_point) = match anchor(trace, when) {
         Some(context) if how % 3 == 0 => (context.node(), InjectionPoint::Before(context)),
         Some(context) if how % 3 == 1 => (context.node(), InjectionPoint::After(context)),
         _ => (node, InjectionPoint::At(at)),
@@ -66,10 +66,10 @@ pub fn any_fault(run: &Run, picks: Picks) -> Option<Fault> {
     let other = NodeId(((u32::from(node.0) + 1 + key) as usize % topology.nodes.len()) as u8);
     let ever = (how % 5 > 0).then_some(lasting);
     Some(match kind % 13 {
-        0 | 1 => Fault::Crash { node, place },
-        2 | 3 => Fault::Restart { node, place: InjectionPoint::At(at) },
-        4 => Fault::PowerLoss { node, place, kept: long % 3 },
-        5 => Fault::Pause { node, place, lasting },
+        0 | 1 => Fault::Crash { node, injection_point },
+        2 | 3 => Fault::Restart { node, injection_point: InjectionPoint::At(at) },
+        4 => Fault::PowerLoss { node, injection_point, kept: long % 3 },
+        5 => Fault::Pause { node, injection_point, lasting },
         6 => {
             let mut groups = vec![Vec::new(); 2 + (key % 2) as usize];
             for index in 0..topology.nodes.len() {
@@ -93,19 +93,20 @@ pub fn any_fault(run: &Run, picks: Picks) -> Option<Fault> {
         10 => Fault::SlowLink { from: node, to: other, at, lasting: ever, by: Span::micros(lasting.as_micros() / 4) },
         11 if key % 2 == 0 => {
             let by_micros = lasting.as_micros() as i64;
-            Fault::ClockJump { node, place, by_micros: if how % 2 == 0 { by_micros } else { -by_micros } }
+            Fault::ClockJump { node, injection_point, by_micros: if how % 2 == 0 { by_micros } else { -by_micros } }
         }
-        11 => Fault::ClockRate { node, place, error_ppm: (long % 1_000_001) as i32 - 500_000 },
+        11 => Fault::ClockRate { node, injection_point, error_ppm: (long % 1_000_001) as i32 - 500_000 },
         _ => {
-            let declared = run.scenario.protocol.interventions();
+            let declared = run.scenario.protocol.custom_faults();
             let custom_fault = declared.get(key as usize % declared.len().max(1))?;
             let node =
                 (0..topology.nodes.len() as u8).map(NodeId).find(|node| (custom_fault.applies)(*node, topology))?;
             let number = |minimum: u32, maximum: u32| minimum + long % (maximum - minimum).clamp(1, 8);
             let arguments =
                 custom_fault.arguments.iter().map(|argument| number(argument.minimum, argument.maximum)).collect();
-            let place = if is_at_instant(node, &place) { place } else { InjectionPoint::At(at) };
-            Fault::Intervention { node, place, key: custom_fault.key, arguments }
+            let injection_point =
+                if is_at_instant(node, &injection_point) { injection_point } else { InjectionPoint::At(at) };
+            Fault::CustomFault { node, injection_point, key: custom_fault.key, arguments }
         }
     })
 }

@@ -200,7 +200,7 @@ impl Meter {
     pub fn of(faults: &[Fault]) -> Meter {
         let count = |is: fn(&&Fault) -> bool| faults.iter().filter(is).count() as u32;
         let crashes = count(|it| matches!(it, Fault::Crash { .. } | Fault::PowerLoss { .. }));
-        let actions = count(|it| matches!(it, Fault::Intervention { .. }));
+        let actions = count(|it| matches!(it, Fault::CustomFault { .. }));
         Meter { workload: vec![(Resource::Crashes, crashes), (Resource::Actions, actions)], ..Meter::default() }
     }
 

@@ -129,12 +129,17 @@ impl Schedule<'_> {
 
         let at = match input {
             Input::Start if acted.is_none() => ready,
-            Input::Start => self.inject(self.latest(), |place| Fault::Restart { node: id, place }),
+            Input::Start => self.inject(self.latest(), |injection_point| Fault::Restart { node: id, injection_point }),
             Input::Crash => self.crash(node),
             Input::Action(action) => {
                 let actions = &self.locals.design.instance.actions;
                 let key = actions.iter().find(|(own, _)| own.0 == action).map_or("", |(_, key)| *key);
-                self.inject(ready, |place| Fault::Intervention { node: id, place, key, arguments: Vec::new() })
+                self.inject(ready, |injection_point| Fault::CustomFault {
+                    node: id,
+                    injection_point,
+                    key,
+                    arguments: Vec::new(),
+                })
             }
             Input::Deliver(message) => self.deliver(message, ready).unwrap_or(ready),
             Input::Fire(timer) | Input::Expire(_, timer) => {
@@ -205,7 +210,7 @@ impl Schedule<'_> {
         let stopped_after = &mut self.nodes[usize::from(node)].stopped_after;
 
         // A datagram outlasts its sender, whereas a connection must stay open until its message has arrived.
-        let place = match stopped_after.take_if(|flight| !self.flights[*flight].is_connected) {
+        let injection_point = match stopped_after.take_if(|flight| !self.flights[*flight].is_connected) {
             Some(flight) => InjectionPoint::After(Anchor::Sends(self.flights[flight].name)),
             None => InjectionPoint::At(at),
         };
@@ -216,9 +221,9 @@ impl Schedule<'_> {
         let loses_writes = written.take().is_some_and(|written| written != self.locals.states[*local].disk);
         let node = NodeId(node);
         self.faults.push(if loses_writes {
-            Fault::PowerLoss { node, place, kept }
+            Fault::PowerLoss { node, injection_point, kept }
         } else {
-            Fault::Crash { node, place }
+            Fault::Crash { node, injection_point }
         });
         at
     }
@@ -227,8 +232,8 @@ impl Schedule<'_> {
     fn hold_stage(&mut self, node: u8, until: Instant) {
         let Some(flight) = self.nodes[usize::from(node)].stopped_after.take() else { return };
         let Flight { name, sent, .. } = self.flights[flight];
-        let place = InjectionPoint::After(Anchor::Sends(name));
-        self.faults.push(Fault::Pause { node: NodeId(node), place, lasting: until.since(sent) });
+        let injection_point = InjectionPoint::After(Anchor::Sends(name));
+        self.faults.push(Fault::Pause { node: NodeId(node), injection_point, lasting: until.since(sent) });
     }
 
     /// When everything so far has happened and could have arrived.
@@ -248,8 +253,8 @@ impl Schedule<'_> {
         let is_unsent = flight.is_connected && is_request && flight.sent < self.nodes[flight.name.to.index()].crashed;
         match flight.deliveries {
             0 if is_unsent => {
-                let place = InjectionPoint::Before(Anchor::Sends(flight.name));
-                self.faults.push(Fault::Pause { node: flight.name.from, place, lasting: wait });
+                let injection_point = InjectionPoint::Before(Anchor::Sends(flight.name));
+                self.faults.push(Fault::Pause { node: flight.name.from, injection_point, lasting: wait });
             }
             0 if wait > Span::ZERO => self.faults.push(Fault::Delay { message: flight.name, by: wait }),
             1 => self.faults.push(Fault::Duplicate { message: flight.name, after: wait }),
@@ -303,8 +308,8 @@ impl Schedule<'_> {
         let Node { acted, synced, timers, .. } = &self.nodes[usize::from(node)];
         let from = acted.unwrap_or(Instant::START).max(*synced) + GAP;
         if from < until && timers.iter().any(|(_, due)| *due < until) {
-            let place = InjectionPoint::At(from);
-            self.faults.push(Fault::Pause { node: NodeId(node), place, lasting: until.since(from) });
+            let injection_point = InjectionPoint::At(from);
+            self.faults.push(Fault::Pause { node: NodeId(node), injection_point, lasting: until.since(from) });
         }
     }
 

@@ -10,7 +10,7 @@
 //!
 //! - `calm` has five to seven steps, each an event of the run, and violates no property.
 //! - `guess` has three to seven steps. The property gets the stated verdict, after the question and within the steps.
-//! - `cure` has two to four steps, and that property holds with the fix.
+//! - `fix` has two to four steps, and that property holds with the fix.
 //! - Each cell of `table` matches its search.
 //! - `search` starts, and `further`, the search for chosen faults, finds a violation.
 //! - `task` is not already solved. One of its three attempts solves it, and so does the search.
@@ -63,8 +63,7 @@ pub struct Chapter {
     pub calm: Story,
     pub guess: Guess,
     /// The fix.
-    #[doc(alias = "fix")]
-    pub cure: Fix,
+    pub fix: Fix,
     pub table: Option<Table>,
     /// A search for violations that remain after the fix.
     pub search: Search<'static>,

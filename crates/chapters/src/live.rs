@@ -46,8 +46,7 @@ pub enum Order<'a> {
         draw_every: u64,
     },
     /// Checks whether the run of a link solves a task; see [`super::Task`].
-    #[doc(alias = "Check")]
-    Judge { task: Search<'a>, barred: Vec<&'a str>, link: &'a str },
+    Check { task: Search<'a>, barred: Vec<&'a str>, link: &'a str },
 }
 
 /// A response from the worker. All but `Tried` and `Progress` are final.
@@ -117,7 +116,7 @@ pub fn answer(order: &str, catalogue: Catalogue, post: &mut dyn FnMut(String)) {
     let mut report = |report: ChapterResponse| post(serde_json::to_string(&report).expect("a report is plain data"));
     let outcome = match serde_json::from_str(order) {
         Ok(Order::Search { search, draw_every }) => search.reporting(catalogue, draw_every, &mut report),
-        Ok(Order::Judge { task, barred, link }) => check_task(task, &barred, link, catalogue),
+        Ok(Order::Check { task, barred, link }) => check_task(task, &barred, link, catalogue),
         Err(_) => return report(ChapterResponse::Refused(Text::new("Please reload the page.", "请重新加载页面。"))),
     };
     report(outcome.map_or_else(|bad| ChapterResponse::Refused(bad.sentence()), ChapterResponse::Outcome));
@@ -270,13 +269,13 @@ impl Outcome {
     }
 
     fn of(search: &fault_injection::Search) -> Outcome {
-        let FaultInjectionReport { standing: status, runs, open, sentence, breaks, .. } =
+        let FaultInjectionReport { status, runs, open, sentence, counterexamples, .. } =
             FaultInjectionReport::of(search);
         let parameters = search.parameters();
         let counted = counted(runs, "run");
         let grouped = grouped(runs);
-        let says = &parameters.properties[0].says;
-        let Some(found) = breaks.into_iter().next() else {
+        let says = &parameters.properties[0].text;
+        let Some(found) = counterexamples.into_iter().next() else {
             let headline = say!("Inconclusive after {counted}", "已运行 {grouped} 次，尚无结论");
             let held = &says.held;
             let is_decided = status == SearchStatus::Covered && open.is_empty();

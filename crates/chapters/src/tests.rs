@@ -58,7 +58,7 @@ fn every_chapter_matches_its_runs() {
         }
         assert!(chapter.guess.right < chapter.guess.options.len(), "{id}");
 
-        let fixed = checked_run(&Story { run: chapter.cure.run, steps: chapter.cure.steps }, 2..=4);
+        let fixed = checked_run(&Story { run: chapter.fix.run, steps: chapter.fix.steps }, 2..=4);
         assert_eq!(ends(&fixed, property).word(), "holds", "{id}: the fix does not restore the property");
     }
 }
@@ -66,7 +66,7 @@ fn every_chapter_matches_its_runs() {
 #[test]
 fn the_message_of_every_step_is_drawn() {
     let mut hidden = Vec::new();
-    for Chapter { id, calm, guess, cure: fix, .. } in CHAPTERS {
+    for Chapter { id, calm, guess, fix, .. } in CHAPTERS {
         for (link, steps) in [(calm.run, calm.steps), (guess.story.run, guess.story.steps), (fix.run, fix.steps)] {
             let run = run(link);
             let story = run.story();

@@ -43,8 +43,7 @@ pub struct Property {
     /// A short sentence, for lists: "No two databases decide differently".
     pub title: Text,
     /// The text that describes it.
-    #[doc(alias = "text")]
-    pub says: VerdictTexts,
+    pub text: VerdictTexts,
     /// The paper, manual or source code that guarantees it, or a short argument.
     pub source: &'static str,
     /// Creates a monitor in its initial state.
@@ -125,7 +124,7 @@ impl PropertySpec {
         }
         let PropertySpec { id, kind, title, so_far, broken, held, source } = self;
         let says = VerdictTexts { so_far: text(so_far), broken: text(broken), held: text(held) };
-        Property { id, kind, title: text(title), says, source, monitor }
+        Property { id, kind, title: text(title), text: says, source, monitor }
     }
 }
 
@@ -143,7 +142,7 @@ impl Property {
 
     /// The verdict sentence, given whether the property is satisfied and whether the run has ended.
     pub fn said(&self, is_so: bool, has_ended: bool) -> &Text {
-        let VerdictTexts { so_far, broken, held } = &self.says;
+        let VerdictTexts { so_far, broken, held } = &self.text;
         match (self.kind, is_so, has_ended) {
             (PropertyKind::Always, true, false) => so_far,
             (PropertyKind::Always, false, _) => broken,

@@ -46,7 +46,7 @@ struct Request {
 }
 
 pub(super) fn command() -> Command {
-    let rules = options::one_of([("patient", TimerRule::Patient), ("any", TimerRule::Any)]);
+    let rules = options::one_of([("patient", TimerRule::WhenIdle), ("any", TimerRule::Any)]);
     let timed_megabytes = timed_check::MEMORY_BYTES_DEFAULT / 1_000_000;
     Command::new("check")
         .about("Model check a protocol: explore all interleavings within a fault budget")
@@ -163,7 +163,7 @@ pub(super) fn check(
     let later = || verdicts.rows.iter().filter(|row| !refuted.contains(&&*row.property));
     let id = scenario.protocol.id();
     let rule = match rule {
-        TimerRule::Patient => "patient",
+        TimerRule::WhenIdle => "patient",
         TimerRule::Any => "any",
     };
     let limit = |allowance: &str| allowance.split_once('=').map(|(kind, limit)| (kind.to_owned(), limit.to_owned()));

@@ -78,11 +78,11 @@ fn write_searched(
             let table = json::text(&searched.title);
             let strategy = json::text(&strategy.name);
             let situation = json::text(&situation.load.name);
-            let Cell { breaks, states, link, lasting, .. } = cell;
+            let Cell { counterexamples, states, link, lasting, .. } = cell;
             let lasting = lasting.and_then(|measure| measure.value);
             let object = json!({
                 "trial": table, "way": strategy, "load": situation,
-                "breaks": breaks, "states": states, "lasting_us": lasting, "link": link,
+                "breaks": counterexamples, "states": states, "lasting_us": lasting, "link": link,
             });
             writeln!(out, "{object}")?;
         } else {
@@ -101,7 +101,7 @@ fn rows<'a>(
     trial: usize,
 ) -> impl Iterator<Item = (&'static ComparedStrategy, &'static Load, &'a SweepResults)> {
     let loads = comparison.trials[trial].loads;
-    comparison.ways.iter().enumerate().flat_map(move |(strategy_index, strategy)| {
+    comparison.strategies.iter().enumerate().flat_map(move |(strategy_index, strategy)| {
         let cells = loads.iter().enumerate();
         cells.filter_map(move |(index, load)| {
             Some((strategy, load, compared.cell(comparison, trial, strategy_index, index)?))

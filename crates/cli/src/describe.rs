@@ -107,7 +107,7 @@ impl Description {
     /// The protocol-specific faults, plus the disk faults if any node has a disk.
     fn custom_faults(&self) -> impl Iterator<Item = &'static CustomFault> {
         let disk_faults = disk::CUSTOM_FAULTS.iter().filter(|custom_fault| !self.targets(custom_fault).is_empty());
-        self.protocol.interventions().iter().chain(disk_faults)
+        self.protocol.custom_faults().iter().chain(disk_faults)
     }
 
     /// The nodes to which a protocol-specific fault or an operation applies.

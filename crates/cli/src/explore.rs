@@ -191,7 +191,8 @@ impl<'a> Options<'a> {
     fn request(&self, catalogue: Catalogue) -> Result<SearchParameters, Failure> {
         let Link { scenario, at, .. } = self.link(catalogue)?;
         let from = at.and_then(Position::last_complete_instant);
-        let mut parameters = SearchParameters { from, aim: StopCondition::Each, ..SearchParameters::of(scenario) };
+        let mut parameters =
+            SearchParameters { from, stop_condition: StopCondition::Each, ..SearchParameters::of(scenario) };
         if !self.properties.is_empty() {
             parameters.properties =
                 self.properties.iter().map(|id| property(&parameters.scenario, id)).collect::<Result<_, _>>()?;
@@ -301,7 +302,7 @@ fn exhaustively(
         }
     }
     counterexample::suggest(counterexample::first(&verdicts), options, catalogue, out, err)?;
-    let stopped_at_limit = matches!(progress.standing, SearchStatus::OutOfRuns | SearchStatus::OutOfMemory);
+    let stopped_at_limit = matches!(progress.status, SearchStatus::OutOfRuns | SearchStatus::OutOfMemory);
     Conclusion::of_search(&verdicts, &parameters.scenario, Coverage::Exhaustive { stopped_at_limit })
 }
 
@@ -317,7 +318,7 @@ fn run(search: &mut Search, options: &Options, line: &progress::Progress) -> (Pr
             violated_at = Some(progress.steps);
         }
         if progress.steps >= options.step_limit(violated_at) {
-            return (Progress { standing: SearchStatus::OutOfRuns, ..progress }, true);
+            return (Progress { status: SearchStatus::OutOfRuns, ..progress }, true);
         }
     }
     (search.progress(), false)
@@ -360,7 +361,7 @@ fn to_json(parameters: &SearchParameters, progress: &Progress, cost: &Cost) -> V
         "from_us": parameters.from.map(|from| from.as_micros()),
         "faults": budget_of(parameters),
         "at_most": parameters.budget.in_all(),
-        "standing": progress.standing.word(),
+        "standing": progress.status.word(),
         "covered_at_most": progress.covered,
         "runs": progress.runs,
         "merged": progress.merged,

@@ -253,7 +253,7 @@ fn checked_property(scenario: &Scenario, id: &str) -> Result<&'static Property, 
 /// Like [`open`], for a command that needs a workload.
 fn open_searchable(catalogue: Catalogue, text: &str) -> Result<Link, Failure> {
     faultline_search::searchable(open(catalogue, text)?)
-        .map_err(|error| Failure::Input(format!("“{}”: {}. {}.", error.part, error.what, error.mend)))
+        .map_err(|error| Failure::Input(format!("“{}”: {}. {}.", error.part, error.what, error.fix)))
 }
 
 /// Resolves a scenario ID, a protocol ID, a link or a program's file.
@@ -264,7 +264,7 @@ fn open(catalogue: Catalogue, text: &str) -> Result<Link, Failure> {
     if let Some(link) = program::link_of_file(text)? {
         // A position in the generated link would mean nothing to the user.
         return Link::read(&link, catalogue)
-            .map_err(|error| Failure::Input(format!("“{}”: {}. {}", error.part, error.what, error.mend)));
+            .map_err(|error| Failure::Input(format!("“{}”: {}. {}", error.part, error.what, error.fix)));
     }
     let read = Link::read(text, catalogue);
     if let Some(message) = read.as_ref().err().and_then(|error| unknown_parameter::message(catalogue, error)) {
@@ -276,6 +276,6 @@ fn open(catalogue: Catalogue, text: &str) -> Result<Link, Failure> {
     let short: String = text.chars().take(60).collect();
     let nearest = catalogue
         .nearest(text)
-        .map_or_else(String::new, |Listed { entry, .. }| format!("; did you mean “{}”?", entry.id));
+        .map_or_else(String::new, |Listed { scenario_spec, .. }| format!("; did you mean “{}”?", scenario_spec.id));
     Err(Failure::Input(format!("unknown scenario or protocol “{short}”{nearest}")))
 }

@@ -33,14 +33,14 @@ pub(super) fn list(catalogue: Catalogue, as_json: bool, out: &mut dyn Write) -> 
         writeln!(out, "[\n{}\n]", entries.join(",\n"))?;
         return Ok(Conclusion::Done);
     }
-    let width = catalogue.scenarios().map(|listed| listed.entry.id.len()).max().unwrap_or(0);
+    let width = catalogue.scenarios().map(|listed| listed.scenario_spec.id.len()).max().unwrap_or(0);
     for (family, entries) in catalogue.families() {
         writeln!(out, "{}", family.title())?;
-        for Listed { protocol, entry } in entries {
-            let others = entry.expected.iter().filter(|expectation| expectation.verdict != Expected::Holds);
+        for Listed { protocol, scenario_spec } in entries {
+            let others = scenario_spec.expected.iter().filter(|expectation| expectation.verdict != Expected::Holds);
             let others: Vec<String> = others.map(|e| format!("{} ({})", e.property, e.verdict.word())).collect();
             let exceptions = if others.is_empty() { String::new() } else { format!(" except {}", others.join(", ")) };
-            writeln!(out, "  {:<width$}  {}, all hold{exceptions}", entry.id, protocol.id())?;
+            writeln!(out, "  {:<width$}  {}, all hold{exceptions}", scenario_spec.id, protocol.id())?;
         }
     }
     Ok(Conclusion::Done)
@@ -105,13 +105,13 @@ pub(super) fn find(
     } else if results.coverage != Coverage::Exact {
         writeln!(out, "{}", say(&results.summary()))?;
     }
-    let width = matches.iter().chain(related).map(|hit| hit.listed.entry.id.len()).max().unwrap_or(0);
+    let width = matches.iter().chain(related).map(|hit| hit.listed.scenario_spec.id.len()).max().unwrap_or(0);
     for (index, hit) in matches.iter().chain(related).enumerate() {
         if index > 0 && index == matches.len() {
             writeln!(out, "\n{}", say(&Text::new("Related:", "相关场景：")))?;
         }
-        let id = hit.listed.entry.id;
-        let question = say(&hit.listed.entry.question);
+        let id = hit.listed.scenario_spec.id;
+        let question = say(&hit.listed.scenario_spec.question);
         writeln!(out, "{id:<width$}  {question}")?;
         // The line above already shows a match in the question.
         for Reason { field, excerpt } in reasons(hit).into_iter().filter(|it| !matches!(it.field, Field::Question)) {
@@ -121,17 +121,17 @@ pub(super) fn find(
     Ok(Conclusion::Done)
 }
 
-fn to_json(Listed { protocol, entry }: Listed) -> Value {
-    let expected: serde_json::Map<String, Value> = entry
+fn to_json(Listed { protocol, scenario_spec }: Listed) -> Value {
+    let expected: serde_json::Map<String, Value> = scenario_spec
         .expected
         .iter()
         .map(|expectation| (expectation.property.to_owned(), Value::from(expectation.verdict.word())))
         .collect();
     json!({
-        "id": entry.id,
+        "id": scenario_spec.id,
         "protocol": protocol.id(),
         "family": protocol.family().id(),
-        "question": text(&entry.question),
+        "question": text(&scenario_spec.question),
         "expected": expected,
     })
 }

@@ -33,7 +33,7 @@ pub(super) fn next(link: Link, as_json: bool, out: &mut dyn Write) -> Result<Con
     }
     let run = Run::of(link.scenario);
     let event = link.at.unwrap_or(Instant::START.into()).event(&run.trace);
-    let Next { prospects: possible_events, left_out } = Next::after(&run, event).unwrap_or_default();
+    let Next { possible_events, left_out } = Next::after(&run, event).unwrap_or_default();
     let mut endings = Endings::new(&run, &possible_events);
     while !endings.advance(u32::MAX) {}
     for ((possible, end), number) in possible_events.iter().zip(endings.known()).zip(1..) {
@@ -42,7 +42,7 @@ pub(super) fn next(link: Link, as_json: bool, out: &mut dyn Write) -> Result<Con
         let link = Link { at: Some(Position::of(&run.trace, event)), ..Link::of(scenario) };
         // Scripts rely on the name in JSON.
         let (group, label) = match possible.group {
-            Group::UnderWay => ("under way", "in flight"),
+            Group::InProgress => ("under way", "in flight"),
             Group::Timers => ("timer", "timer"),
             Group::Faults => ("fault", "fault"),
         };

@@ -42,7 +42,7 @@ fn request(options: &Options, catalogue: Catalogue) -> Result<SearchParameters, 
         return Err(input_error(format!("{id} has no property that --by exchanges can check: try --by faults")));
     }
     let steps_max = options.steps.unwrap_or(STEPS_MAX);
-    Ok(SearchParameters { scenario, properties, aim: StopCondition::Each, steps_max, share: Share::WHOLE })
+    Ok(SearchParameters { scenario, properties, stop_condition: StopCondition::Each, steps_max, share: Share::WHOLE })
 }
 
 pub(super) fn explore(
@@ -67,7 +67,7 @@ pub(super) fn explore(
         let mut object = json!({
             "scenario": link,
             "by": "exchanges",
-            "standing": report.standing.word(),
+            "standing": report.status.word(),
             "walks": report.runs,
             "exchanges": report.candidates,
             "steps": report.steps,

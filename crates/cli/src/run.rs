@@ -41,7 +41,7 @@ pub(super) fn run(link: Link, as_json: bool, out: &mut dyn Write, err: &mut dyn 
     if as_json {
         write_json(&run, &link, original, out)?;
     } else {
-        out.write_all(transcript(&run, link.entry).as_bytes())?;
+        out.write_all(transcript(&run, link.scenario_spec).as_bytes())?;
         program::write_printed(&run, out)?;
         if let Some(outlook) = outlook(&run) {
             writeln!(out, "{outlook}")?;
@@ -78,7 +78,7 @@ fn is_as_recorded(run: &Run, link: &Link, original: Option<Listed>, err: &mut dy
 
 /// The catalogue scenario whose expected verdicts apply; `None` if the link modifies the run, or names a sandbox.
 fn unmodified(link: &Link) -> Option<Listed> {
-    let listed = Listed { protocol: link.scenario.protocol, entry: link.entry? };
+    let listed = Listed { protocol: link.scenario.protocol, scenario_spec: link.scenario_spec? };
     (!link.scenario.values.is_sandbox() && listed.scenario() == link.scenario).then_some(listed)
 }
 

@@ -252,7 +252,7 @@ impl SearchResult {
         for (index, finding) in report.findings.iter().enumerate().filter(|(_, finding)| is_shown(finding)) {
             let kind = finding.kind.word();
             let word = match finding.outcome {
-                Outcome::NotJudged if hit_limit(report.end) => "incomplete",
+                Outcome::Undecided if hit_limit(report.end) => "incomplete",
                 // One run proves a `sometimes` property, but "holds" would read as a result of the whole search.
                 Outcome::Seen(_) if hit_limit(report.end) => "seen",
                 _ => finding.outcome.word(),

@@ -54,10 +54,10 @@ fn write(findings: &Findings, out: &mut dyn Write) -> Result<(), Failure> {
         "{:<16}{:>8}{:>12}{:>12}{:>12}  {:<10}{:>13}",
         "tier", "machines", "offered", "admitted", "capacity", "unit", "utilisation"
     )?;
-    for usage in findings.outcome.iter().flat_map(|outcome| &outcome.parts) {
-        let name = usage.part.name().en;
-        let unit = usage.part.unit().en;
-        let machines = layout.machines(usage.part);
+    for usage in findings.outcome.iter().flat_map(|outcome| &outcome.tiers) {
+        let name = usage.tier.name().en;
+        let unit = usage.tier.unit().en;
+        let machines = layout.machines(usage.tier);
         let [offered, admitted, capacity, percent] =
             [usage.offered_total(), usage.total(), usage.capacity, usage.percent()].map(grouped);
         let warning = usage.saturation().warning();
@@ -70,7 +70,7 @@ fn write(findings: &Findings, out: &mut dyn Write) -> Result<(), Failure> {
     if let Some(limit) = findings.limit(design) {
         let machines = layout.all_machines();
         let rate = rounded_down(limit.rate);
-        let name = limit.part.name();
+        let name = limit.tier.name();
         writeln!(out, "\n{machines} machines sustain up to {rate} requests/s; the bottleneck is the {name}.")?;
     }
     for technique in Technique::ALL.into_iter().filter(|technique| !design.has(*technique)) {
@@ -116,12 +116,12 @@ fn to_json(findings: &Findings) -> Value {
     let outcome = findings.outcome.clone().unwrap_or_default();
     let tier = |usage: &Usage| {
         json!({
-            "part": tier_id(usage.part),
-            "machines": Layout(design).machines(usage.part),
+            "part": tier_id(usage.tier),
+            "machines": Layout(design).machines(usage.tier),
             "offered": usage.offered_total(),
             "asked": usage.total(),
             "capacity": usage.capacity,
-            "unit": usage.part.unit().en,
+            "unit": usage.tier.unit().en,
             "saturation": saturation_id(usage.saturation()),
         })
     };
@@ -129,8 +129,8 @@ fn to_json(findings: &Findings) -> Value {
         "link": design.to_string(),
         "says": json::text(&findings.sentence()),
         "holds": findings.holds(),
-        "limit": findings.limit(design).map(|limit| json!({ "part": tier_id(limit.part), "rate": limit.rate })),
-        "parts": outcome.parts.iter().map(tier).collect::<Vec<_>>(),
+        "limit": findings.limit(design).map(|limit| json!({ "part": tier_id(limit.tier), "rate": limit.rate })),
+        "parts": outcome.tiers.iter().map(tier).collect::<Vec<_>>(),
         "remedy": findings.remedy().map(|remedy| json!({ "link": remedy.design.to_string(), "says": json::text(&remedy.changes) })),
         "gave_up": outcome.gave_up,
         "first_gave_up_us": outcome.first_gave_up.map(|at| at.as_micros()),

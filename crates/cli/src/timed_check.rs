@@ -138,7 +138,7 @@ fn as_report(search: &Search, is_in_time: bool) -> Report<()> {
     let report = search.report();
     let finding = |row: &Row| {
         let property = search.scenario().property(&row.property).ok()?;
-        let outcome = if row.verdict == Verdict::Verified { Outcome::Holds } else { Outcome::NotJudged };
+        let outcome = if row.verdict == Verdict::Verified { Outcome::Holds } else { Outcome::Undecided };
         Some(Finding {
             id: property.id,
             kind: property.kind,
@@ -179,7 +179,7 @@ pub(super) fn correct(result: &mut SearchResult, row: &Row, catalogue: Catalogue
         }
         (Verdict::Violated, None) => finding.outcome = Outcome::NotSeen,
         (Verdict::Verified, _) if finding.outcome == Outcome::NotSeen => finding.outcome = Outcome::Holds,
-        (Verdict::NotChecked, _) => finding.outcome = Outcome::NotJudged,
+        (Verdict::NotChecked, _) => finding.outcome = Outcome::Undecided,
         (Verdict::Verified | Verdict::NoViolationFound, _) => {}
     }
 }

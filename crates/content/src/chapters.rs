@@ -11,7 +11,7 @@
 //! | `[calm]` | `run`, `step` |
 //! | `[guess]` | `question`, three `option`, `right`, `because`, `run`, `property`, `verdict`, `step` |
 //! | `[[….step]]` | `event`, `words`, (`button`) |
-//! | `[cure]` | `title`, `words`, `without`, `with`, `run`, `step`, (`trade-off`) |
+//! | `[fix]` | `title`, `words`, `without`, `with`, `run`, `step`, (`trade-off`) |
 //! | (`[table]`) | `title`, `words`, `faults`, `at-most`, `column` (`name`, `property`), `row` |
 //! | or a table of runs | `title`, `words`, `property`, `column` (`key`, `name`, `set`), `row` |
 //! | `[[table.row]]` | `name`, `run`, (`breaks`) |
@@ -27,7 +27,7 @@
 //! - A step's `event` is a name, so it stays correct when the model gains or loses other events. It means the first
 //!   such event after the previous step. If there is none, the test reports file and line, and lists the events that
 //!   follow.
-//! - The first step of `[cure]` is the event at which the fix takes effect. `trade-off = true` says that both variants
+//! - The first step of `[fix]` is the event at which the fix takes effect. `trade-off = true` says that both variants
 //!   are valid designs, so neither is marked as right or wrong.
 //! - In a table of runs, a cell is its row's run with its column's parameters, and `breaks` lists columns.
 //! - A follow-up is also read as a flashcard or a search result, so its question must make sense alone. `often-heard`
@@ -80,13 +80,13 @@ pub fn pinned_cards(tree: &Tree) -> Result<String> {
 }
 
 fn chapter(tree: &Tree, id: &str, node: Node) -> Result<String> {
-    let sections = ["calm", "guess", "cure", "table", "search", "further", "task", "follow-up"];
+    let sections = ["calm", "guess", "fix", "table", "search", "further", "task", "follow-up"];
     node.with_keys(&[&["name", "question", "begins", "answer", "terms"][..], &sections].concat())?;
     check_terms(node.get("answer")?, node.get("terms")?)?;
     let texts = node.texts(&["name", "question", "begins", "answer"])?;
     let calm = story(tree, node.get("calm")?.with_keys(&["run", "step"])?)?;
     let guess = guess(tree, node.get("guess")?)?;
-    let cure = cure(tree, node.get("cure")?)?;
+    let fix = fix(tree, node.get("fix")?)?;
     let table = option(node.optional("table"), |node| table(tree, node))?;
     let further = option(node.optional("further"), |node| {
         Ok(format!("({}, {})", node.get("question")?.text()?, search(tree, node, &["question"])?))
@@ -95,7 +95,7 @@ fn chapter(tree: &Tree, id: &str, node: Node) -> Result<String> {
     let task = task(tree, node.get("task")?)?;
     let follow_ups = list(node.items_of("follow-up")?, |node| follow_up(tree, node))?;
     Ok(format!(
-        "Chapter {{ id: {id:?}, {texts}, calm: {calm}, guess: {guess}, cure: {cure}, table: {table}, search: {search}, \
+        "Chapter {{ id: {id:?}, {texts}, calm: {calm}, guess: {guess}, fix: {fix}, table: {table}, search: {search}, \
          further: {further}, task: {task}, follow_ups: const {{ &[{follow_ups}] }} }}"
     ))
 }
@@ -146,7 +146,7 @@ fn guess(tree: &Tree, node: Node) -> Result<String> {
     ))
 }
 
-fn cure(tree: &Tree, node: Node) -> Result<String> {
+fn fix(tree: &Tree, node: Node) -> Result<String> {
     node.with_keys(&["title", "words", "without", "with", "run", "step", "trade-off"])?;
     Ok(format!(
         "Fix {{ {}, run: {}, steps: {}.steps, is_trade_off: {} }}",

@@ -112,11 +112,11 @@ pub fn topics(tree: &Tree) -> Result<String> {
 pub fn paragraphs(tree: &Tree) -> Result<String> {
     let chapters = list(tree.chapters(), |(id, node)| {
         let guess = node.get("guess")?;
-        let cure = node.get("cure")?;
+        let fix = node.get("fix")?;
         let mut paragraphs = vec![
             paragraph(id, Some(guess.get("run")?), &[node.get("answer")?], "Answer")?,
             paragraph(id, Some(guess.get("run")?), &[node.get("question")?, node.get("begins")?], "Prose")?,
-            paragraph(id, Some(cure.get("run")?), &[cure.get("words")?], "Prose")?,
+            paragraph(id, Some(fix.get("run")?), &[fix.get("words")?], "Prose")?,
         ];
         for it in node.items_of("follow-up")? {
             paragraphs.push(paragraph(

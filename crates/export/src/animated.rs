@@ -40,7 +40,7 @@ pub(super) fn write(export: &Framed) -> Result<String, Text> {
     let flow = framing.flow(export.run, export.language);
     let play = Timeline::of(export, &framing)?;
     let title = export.title();
-    let view = framing.view(export.inks, &title, &export.address);
+    let view = framing.view(export.colour_scheme, &title, &export.address);
     let layout = with_panel(&flow, &view);
     let lanes = layout.lanes();
     let column = layout.column();

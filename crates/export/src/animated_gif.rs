@@ -108,8 +108,9 @@ impl GifLayout {
 
     /// The same at a width, or with its source.
     pub fn framed(export: &Export, frame: ImageFrame) -> Result<GifLayout, Text> {
-        let colour_scheme = if export.inks == ColourScheme::Dark { ColourScheme::Dark } else { ColourScheme::Light };
-        let export = Export { inks: colour_scheme, ..export.clone() };
+        let colour_scheme =
+            if export.colour_scheme == ColourScheme::Dark { ColourScheme::Dark } else { ColourScheme::Light };
+        let export = Export { colour_scheme, ..export.clone() };
         let export = Framed::of(&export, frame);
         match export.figure.picture() {
             Diagram::Live => GifLayout::of_live(&export),
@@ -120,7 +121,7 @@ impl GifLayout {
 
     fn of_steps(export: &Framed) -> Result<GifLayout, Text> {
         let animation = export.animation();
-        let (sprite_sheet, height) = animation.sprite_sheet(export.inks);
+        let (sprite_sheet, height) = animation.sprite_sheet(export.colour_scheme);
         let width = animation.size().0;
         if width as f64 * height as f64 > PIXELS_MAX || animation.size().1 > usize::from(u16::MAX) {
             return Err(too_long("a GIF", " GIF ", PIXELS_MAX as usize, "pixels of sprites", "像素的图形"));
@@ -131,7 +132,7 @@ impl GifLayout {
             width: width as u32,
             height: height as u32,
             footer: 0,
-            background: colour("surface", export.inks),
+            background: colour("surface", export.colour_scheme),
             content: Content::Steps(Box::new(animation)),
         })
     }
@@ -148,13 +149,13 @@ impl GifLayout {
             width: width as u32,
             height: height as u32,
             footer: export.footer(sheet.frame_size.0 as f64).height as usize,
-            background: colour("surface", export.inks),
+            background: colour("surface", export.colour_scheme),
             content: Content::Live(sheet),
         })
     }
 
     fn of_timeline(export: &Framed) -> Result<GifLayout, Text> {
-        let colour_scheme = export.inks;
+        let colour_scheme = export.colour_scheme;
         let framing = Framing::for_export(export)?;
         let sheet = framing.flow(export.run, export.language);
         let timeline = Timeline::of(export, &framing)?;

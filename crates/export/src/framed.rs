@@ -69,11 +69,11 @@ impl<'a> Framed<'a> {
 
             (Form::Animation, Diagram::Timeline) => animated::write(self),
             (Form::Animation, Diagram::Live) => Live::of(self).animated(),
-            (Form::Animation, _) => Ok(self.animation().write(self.inks, &self.address)),
+            (Form::Animation, _) => Ok(self.animation().write(self.colour_scheme, &self.address)),
 
             (_, Diagram::Timeline) => picture::write(self, width <= f64::from(SMALL_PX)),
             (_, Diagram::Live) => Ok(Live::of(self).still(width)),
-            _ => Ok(Layout::of(&self.figure, &self.layout_frame(width)).write(self.inks, &self.address)),
+            _ => Ok(Layout::of(&self.figure, &self.layout_frame(width)).write(self.colour_scheme, &self.address)),
         }
     }
 
@@ -95,7 +95,7 @@ impl<'a> Framed<'a> {
 
     fn layout_frame(&self, width: f64) -> Frame {
         let mut frame = Frame::image(width, self.language);
-        frame.events = self.part.events();
+        frame.events = self.range.events();
         frame.source = self.frame.source(&self.address);
         frame
     }

@@ -12,14 +12,14 @@ use faultline_text::Text;
 use serde_json::{Map, Value, json};
 
 pub(super) fn write(export: &Export) -> String {
-    let Export { run, link, part, .. } = export;
+    let Export { run, link, range, .. } = export;
     let mut text = String::new();
     let mut line = |value: Value| {
         text.push_str(&value.to_string());
         text.push('\n');
     };
-    let events = (0..).zip(run.narration()).skip(part.first as usize);
-    for (event, narration) in events.take_while(|(event, _)| part.contains(*event)) {
+    let events = (0..).zip(run.narration()).skip(range.first as usize);
+    for (event, narration) in events.take_while(|(event, _)| range.contains(*event)) {
         line(narrated_event(run, event, &narration));
     }
     for result in &run.verdicts {
@@ -76,7 +76,7 @@ fn step(run: &Run, step: Step) -> Map<String, Value> {
         StepKind::Durable(index) => json!({ "what": "durable", "record": local(index) }),
         StepKind::Disconnected(peer) => json!({ "what": "disconnected", "peer": run.topology.name(peer) }),
         StepKind::Lose(index, loss) => json!({ "what": "lose", "message": message(index), "why": loss_word(loss) }),
-        StepKind::Strike(index) => json!({ "what": "strike", "fault": fault(run, index) }),
+        StepKind::Inject(index) => json!({ "what": "strike", "fault": fault(run, index) }),
         StepKind::Heal(index) => json!({ "what": "heal", "fault": fault(run, index) }),
         StepKind::Send(index) => json!({ "what": "send", "message": message(index) }),
         StepKind::Write(index) => json!({ "what": "write", "record": local(index) }),

@@ -128,19 +128,17 @@ pub struct Export<'a> {
     /// contains; set it to the link to include that.
     pub address: String,
     /// The range of events.
-    #[doc(alias = "range")]
-    pub part: EventRange,
+    pub range: EventRange,
     pub language: Language,
     /// The colour scheme.
-    #[doc(alias = "colour_scheme")]
-    pub inks: ColourScheme,
+    pub colour_scheme: ColourScheme,
 }
 
 impl<'a> Export<'a> {
     /// Exports the link's `play` range, in its language and theme. Fails if the range has no events.
     pub fn of(run: &'a Run, link: &'a Link) -> Result<Export<'a>, Text> {
         use faultline_scenario::link::Theme;
-        let part = EventRange::of(run, link.play.unwrap_or_default()).ok_or_else(nothing_happens)?;
+        let range = EventRange::of(run, link.play.unwrap_or_default()).ok_or_else(nothing_happens)?;
         let language = link.language.unwrap_or(Language::English);
         let colour_scheme = match link.theme {
             None => ColourScheme::Both,
@@ -148,7 +146,7 @@ impl<'a> Export<'a> {
             Some(Theme::Dark) => ColourScheme::Dark,
         };
         let address = carrier::address("", &link.to_string(), link.has_code(), ImageFrame::default());
-        Ok(Export { run, link, address, part, language, inks: colour_scheme })
+        Ok(Export { run, link, address, range, language, colour_scheme })
     }
 
     /// The address, if it reopens the run.

@@ -26,7 +26,7 @@ const LETTER_PX: f64 = 16.0;
 pub(super) fn write(export: &Framed) -> Result<String, Text> {
     let diagram = Diagram { export, table: Table::with_ids(export.run, export.language) };
     let mut text = diagram.heading();
-    for event in export.part.events() {
+    for event in export.range.events() {
         diagram.event(&mut text, event);
         // A character takes at most four bytes, so this is certainly over the limit.
         if text.len() > 4 * CHARACTERS_MAX {
@@ -54,7 +54,7 @@ pub(super) fn write_steps(export: &Framed) -> String {
     let outline = export.run.outline();
     let steps = Steps::of(export.run, &outline.columns, "", export.language);
     steps.declare(&mut text, &mut Vec::new());
-    for row in outline.rows.iter().filter(|row| export.part.contains(row.event)) {
+    for row in outline.rows.iter().filter(|row| export.range.contains(row.event)) {
         steps.write(&mut text, row);
     }
     text
@@ -227,7 +227,7 @@ impl Diagram<'_> {
             }
             // Every node starts at time zero, so that needs no note.
             StepKind::Start if at == Instant::START => {}
-            StepKind::Strike(fault) | StepKind::Heal(fault) => {
+            StepKind::Inject(fault) | StepKind::Heal(fault) => {
                 let fault = self.export.run.scenario.faults.get(usize::from(fault));
                 self.note(text, &fault.map_or_else(|| vec![node], |fault| affected_nodes(fault, node)), event);
             }
@@ -257,7 +257,7 @@ impl Diagram<'_> {
     /// The messages that are sent in the range and still in flight at its end.
     fn in_flight(&self) -> impl Iterator<Item = MessageIndex> {
         let trace = &self.export.run.trace;
-        let range = self.export.part;
+        let range = self.export.range;
         let within = move |step: &u32| range.contains(trace.event_of(*step));
         let in_flight = move |index: &MessageIndex| {
             let message = trace.message(*index);

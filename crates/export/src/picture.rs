@@ -81,8 +81,8 @@ impl Framing {
             let start = if cause >= earliest { cause.min(framing.window.0) } else { framing.window.0 };
             return Ok(framing.starting_at(run, start));
         }
-        let from = px(export.part.first) - LEAD_PX;
-        let to = px(export.part.last);
+        let from = px(export.range.first) - LEAD_PX;
+        let to = px(export.range.last);
         let trail = framing.flow.trail(orientation);
         let zoom = ((view * zoom - trail) / (to - from)).clamp(1.0, 3.0);
         if (to - from) * zoom > WIDTH_PX_MAX {
@@ -90,7 +90,7 @@ impl Framing {
         }
         framing.geometry = framing.geometry.zoomed(zoom);
         framing.window = (from, to + trail / zoom);
-        framing.range = export.part;
+        framing.range = export.range;
         Ok(framing)
     }
 
@@ -103,7 +103,7 @@ impl Framing {
         let from = self.window.0;
         let zoom = self.geometry.zoom;
         let window = (from, from + ((self.window.1 - from) * zoom).round() / zoom);
-        View { inks: colour_scheme, at: Some(self.range.last), window, title, address, extras: Extras::default() }
+        View { colour_scheme, at: Some(self.range.last), window, title, address, extras: Extras::default() }
     }
 }
 
@@ -114,7 +114,7 @@ pub(super) fn write(export: &Framed, is_small: bool) -> Result<String, Text> {
     let framing = if export.link.play.is_none() { framing.with_faults(export.run) } else { framing };
     let flow = framing.flow(export.run, export.language);
     let title = export.title();
-    let view = framing.view(export.inks, &title, &export.address);
+    let view = framing.view(export.colour_scheme, &title, &export.address);
     let layout = with_panel(&flow, &view);
     Ok(svg::write_above(&layout, &flow, &view, &export.footer(layout.size().0)))
 }

@@ -19,7 +19,7 @@ pub(super) fn write(export: &Export) -> String {
     // The sender's clock for each message. Messages sent before the range have none.
     let mut sent: BTreeMap<MessageIndex, Clock> = BTreeMap::new();
     let mut text = export.carried_link().map_or_else(String::new, |link| format!("{link}\n"));
-    for event in export.part.events() {
+    for event in export.range.events() {
         let Step { at, node, kind } = run.trace.event(event);
         if !is_host_event(export, kind) {
             continue;
@@ -51,7 +51,7 @@ pub(super) fn write(export: &Export) -> String {
 fn is_host_event(export: &Export, kind: StepKind) -> bool {
     match kind {
         StepKind::Lose(..) => false,
-        StepKind::Strike(fault) | StepKind::Heal(fault) => {
+        StepKind::Inject(fault) | StepKind::Heal(fault) => {
             export.run.scenario.faults.get(usize::from(fault)).is_some_and(|fault| fault.node().is_some())
         }
         _ => true,

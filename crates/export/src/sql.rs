@@ -13,12 +13,12 @@ fn only_delays(fault: &Fault) -> bool {
     matches!(fault, Fault::Pause { .. } | Fault::Delay { .. } | Fault::SlowLink { .. } | Fault::First { .. })
         || matches!(fault, Fault::Choose { pick, .. } if !matches!(pick.kind, ChoiceKind::RowOrder | ChoiceKind::IdOrder))
         // The script says where that makes statements race.
-        || matches!(fault, Fault::Intervention { key: PREEMPT, .. })
+        || matches!(fault, Fault::CustomFault { key: PREEMPT, .. })
 }
 
 pub(super) fn write(export: &Framed) -> Result<String, Text> {
     let run = export.run;
-    let scripts = scripts(export.run, export.part.last, export.language);
+    let scripts = scripts(export.run, export.range.last, export.language);
     if scripts.is_empty() {
         return Err(say!(
             "This run has no SQL to export: only a program with a Database has any",
@@ -29,7 +29,7 @@ pub(super) fn write(export: &Framed) -> Result<String, Text> {
     let comment = |text: &Text| line(text.in_language(export.language));
     let mut text = export.carried_link().map_or_else(String::new, line) + &line(&export.title());
     if let Some(asked) = run.asked() {
-        text += &comment(run.verdict_text(asked, export.part.last));
+        text += &comment(run.verdict_text(asked, export.range.last));
     }
     let words = Words::new(run.scenario.protocol, &run.topology);
     let applied =

@@ -163,7 +163,7 @@ fn a_picture_reaches_from_the_cause_to_the_decisive_event_unless_told_otherwise(
     let mut without_cause = Vec::new();
     for &(listed, ref run) in faultline_testkit::runs(CATALOGUE_OF_ALL) {
         let link = Link::of_scenario(listed);
-        let id = listed.entry.id;
+        let id = listed.scenario_spec.id;
         let range = picture::Framing::for_export(&Export::of(run, &link).unwrap()).unwrap().range;
         assert_eq!(range.last, run.story().decisive, "{id}");
         with_faults += usize::from(!run.scenario.faults.is_empty());

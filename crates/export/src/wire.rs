@@ -29,19 +29,16 @@ pub enum Work {
     /// Export this link's run in the named format, with `address` embedded.
     Write { link: String, form: String, address: String },
     /// Write the sprite sheet for a GIF of this link's run, whose footer shows `address`.
-    #[doc(alias = "SpriteSheet")]
-    Sheet { link: String, address: String },
+    SpriteSheet { link: String, address: String },
     /// Encode the attached pixels as a PNG, with `address` embedded.
     Picture { width: u32, height: u32, address: String },
     /// Encode a GIF from the attached pixels of its sprite sheet.
-    #[doc(alias = "Gif")]
-    Film { link: String, width: u32, height: u32, address: String, repeats: bool },
+    Gif { link: String, width: u32, height: u32, address: String, repeats: bool },
     /// Read the link embedded in the attached file.
     Read,
     /// Check the history in this link, or else in the attached file. The result is a
     /// [`history::Opened`](super::history::Opened). No other request is handled meanwhile.
-    #[doc(alias = "Check")]
-    Judge { link: Option<String>, reading: Option<Reading> },
+    Check { link: Option<String>, reading: Option<Reading> },
     /// Cancel the current request.
     Stop,
     /// Like `Judge` for the attached file, with the user's meanings for its fields and words.
@@ -55,8 +52,7 @@ pub enum Work {
 pub struct ExportResponse {
     pub number: u32,
     /// The status.
-    #[doc(alias = "status")]
-    pub news: ExportStatus,
+    pub status: ExportStatus,
 }
 
 /// The status of a request.

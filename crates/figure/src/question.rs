@@ -11,7 +11,7 @@ use faultline_scenario::run::Run;
 
 /// The scenario as it is written, if it has the run's protocol.
 fn written(spec: &ScenarioSpec, run: &Run) -> Option<Scenario> {
-    scenarios_of(run.scenario.protocol).find(|listed| listed.entry.id == spec.id).map(Listed::scenario)
+    scenarios_of(run.scenario.protocol).find(|listed| listed.scenario_spec.id == spec.id).map(Listed::scenario)
 }
 
 /// Whether the run is the one that the answer was written for.

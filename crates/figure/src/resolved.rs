@@ -62,7 +62,7 @@ impl<'a> Resolved<'a> {
     fn wanting(wanted: Wanted, link: &Link, run: &'a Run) -> Resolved<'a> {
         let named = named_run(link, run).map(|named| Named::Simulated(Box::new(named)));
         let picture = wanted.picture(run, || named.is_some() || counterpart(run).is_some(), || suited_to(run));
-        Resolved { run, entry: link.entry, picture, named }
+        Resolved { run, entry: link.scenario_spec, picture, named }
     }
 
     /// For the page, which keeps the parts of a link apart and has simulated both runs. `picture` is from [`Wanted`].

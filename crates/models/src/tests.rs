@@ -165,7 +165,7 @@ fn a_watcher_can_end_a_search() {
     let model = ReferenceModel::of("two-phase").unwrap();
     let report = (model.search)(&[6], Options::default(), &mut |_| Some(End::Time)).unwrap();
     assert_eq!(report.end, End::Time);
-    assert!(report.findings.iter().any(|finding| finding.outcome == Outcome::NotJudged));
+    assert!(report.findings.iter().any(|finding| finding.outcome == Outcome::Undecided));
 }
 
 /// The number of states up to permutation of resource managers, by canonicalising every reachable state.

@@ -280,7 +280,7 @@ fn instants_of(run: &Run, scale: Scale) -> Vec<Instant> {
                 instants.push(band.from);
             }
         }
-        instants.extend(trace.struck.iter().flatten().map(at));
+        instants.extend(trace.injected.iter().flatten().map(at));
         instants.extend(story.steps.iter().map(|step| trace.event(*step).at));
         instants.push(trace.end());
         sort_by(&mut instants, Instant::cmp);

@@ -48,7 +48,7 @@ impl Repeat {
     pub fn between(run: &Run) -> Option<Repeat> {
         let trace = &run.trace;
         let at = |event| trace.event(event).at;
-        let stretches = run.beats.windows(2).map(|key_events| (key_events[0].event, key_events[1].event));
+        let stretches = run.key_events.windows(2).map(|key_events| (key_events[0].event, key_events[1].event));
         let (from, to) = stretches.max_by_key(|(from, to)| at(*to).since(at(*from)))?;
 
         for end in (to.saturating_sub(TRAILING_EVENTS_MAX).max(from)..=to).rev() {
@@ -126,7 +126,7 @@ fn key(trace: &Trace, step: StepIndex) -> Key {
         StepKind::Durable(index) => local(3, index),
         StepKind::Disconnected(peer) => other(4, peer),
         StepKind::Lose(index, _) => message(5, index),
-        StepKind::Strike(fault) => (step.node, 6, "", step.node, u32::from(fault)),
+        StepKind::Inject(fault) => (step.node, 6, "", step.node, u32::from(fault)),
         StepKind::Heal(fault) => (step.node, 7, "", step.node, u32::from(fault)),
         StepKind::Send(index) => message(8, index),
         StepKind::Write(index) => local(9, index),

@@ -63,8 +63,7 @@ pub const TOKENS: [(&str, &str, &str); 24] = [
 /// What a picture shows of a flow layout.
 pub struct View<'a> {
     /// The colour scheme.
-    #[doc(alias = "colour_scheme")]
-    pub inks: ColourScheme,
+    pub colour_scheme: ColourScheme,
     /// The playhead's event. Without one there is no playhead, and the cards show the end of the window.
     pub at: Option<EventIndex>,
     /// The visible range, in pixels along the axis.
@@ -91,7 +90,7 @@ impl View<'_> {
     /// All of a flow layout.
     pub fn whole(flow: &FlowLayout, colour_scheme: ColourScheme) -> View<'static> {
         View {
-            inks: colour_scheme,
+            colour_scheme,
             at: None,
             window: (-LEAD_PX, flow.end()),
             title: "",
@@ -162,7 +161,7 @@ pub fn write_above(layout: &Layout, flow: &FlowLayout, view: &View, footer: &Str
     );
     let document =
         Document { size: (width, height), language: flow.language, title: view.title, address: view.address };
-    document.write_above(&text, footer, view.inks, style)
+    document.write_above(&text, footer, view.colour_scheme, style)
 }
 
 /// What a standalone file says about itself.
@@ -250,7 +249,7 @@ fn strokes(layer: &[&Drawn]) -> Vec<Stroke> {
     for mark in layer {
         let mut next = 0;
         let mut target = mark.target;
-        for piece in &mark.pieces {
+        for piece in &mark.paths {
             let class = (mark.class, piece.class);
             let at = strokes.iter().skip(next).position(|stroke| stroke.class == class).map(|at| next + at);
             let at = at.unwrap_or_else(|| {

@@ -35,7 +35,7 @@ impl Sort {
             StepKind::Lose(..) => Sort::Losses,
             StepKind::Fire(_) => Sort::Timers,
             StepKind::Durable(_) => Sort::Disks,
-            StepKind::Strike(_) | StepKind::Heal(_) => Sort::Faults,
+            StepKind::Inject(_) | StepKind::Heal(_) => Sort::Faults,
             _ => Sort::Others,
         }
     }
@@ -259,7 +259,7 @@ impl<'a> Table<'a> {
                     format_args!("来自{from}的{word}丢失：{zh}"),
                 );
             }
-            StepKind::Strike(index) => match self.run.scenario.faults.get(usize::from(index)) {
+            StepKind::Inject(index) => match self.run.scenario.faults.get(usize::from(index)) {
                 Some(fault) => self.write_fault(row, fault),
                 None => self.put(row, format_args!("fault"), format_args!("故障")),
             },
@@ -345,7 +345,7 @@ impl<'a> Table<'a> {
                     format_args!("时钟漂移 {error_ppm:+} ppm"),
                 );
             }
-            Fault::Intervention { key, .. } => {
+            Fault::CustomFault { key, .. } => {
                 let name =
                     self.run.scenario.protocol.custom_fault(key).map(|known| known.name.in_language(self.language));
                 row.push_str(name.unwrap_or(key));

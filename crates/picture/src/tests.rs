@@ -56,8 +56,14 @@ fn for_each_frame(visit: impl Fn(&FlowLayout, (f64, f64))) {
 fn the_svg_names_the_nodes_and_escapes_its_title() {
     for_each_frame(|flow, window| {
         let at = Some(flow.run.story().decisive);
-        let view =
-            View { inks: ColourScheme::Light, at, window, title: "1 < 2", address: "", extras: Extras::default() };
+        let view = View {
+            colour_scheme: ColourScheme::Light,
+            at,
+            window,
+            title: "1 < 2",
+            address: "",
+            extras: Extras::default(),
+        };
         let svg = svg::write(flow, &view);
         for expected in [">client<", ">bank<", "1 &lt; 2"] {
             assert!(svg.contains(expected), "{expected}: {svg}");

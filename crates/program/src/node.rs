@@ -318,7 +318,7 @@ impl Node for ProgramNode {
         self.handle(now, event, effects);
     }
 
-    fn intervene(&mut self, now: Now, key: &str, arguments: &[u32], effects: &mut Vec<Effect>) -> bool {
+    fn on_custom_fault(&mut self, now: Now, key: &str, arguments: &[u32], effects: &mut Vec<Effect>) -> bool {
         if let (PREEMPT, &[step, millis], Some(_)) = (key, arguments, self.process.database()) {
             let micros = Span::millis(millis.into()).as_micros();
             self.handle(now, Event::Preempt(Preemption { step, micros }), effects);
@@ -480,7 +480,7 @@ impl Node for ProgramNode {
         self.limit.as_deref()
     }
 
-    fn face(&self) -> Option<NodeStatus> {
+    fn status(&self) -> Option<NodeStatus> {
         self.process.memory()?;
         if let Some(presentation) = self.presentation() {
             return Some(presentation.status(self));

@@ -182,7 +182,7 @@ impl Protocol for Program {
         instance.own_presentation().is_none_or(|it| it.renderer(&instance.system, &initial).is_true(condition))
     }
 
-    fn interventions(&self) -> &'static [CustomFault] {
+    fn custom_faults(&self) -> &'static [CustomFault] {
         self.compiled().custom_faults
     }
 
@@ -298,7 +298,7 @@ impl Protocol for Program {
         declared.or_else(|| picture::label(&instance.system, message))
     }
 
-    fn entries(&self) -> &'static [ScenarioSpec] {
+    fn scenarios(&self) -> &'static [ScenarioSpec] {
         self.description().map_or(&[], |description| description.entries)
     }
 

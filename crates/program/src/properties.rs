@@ -51,8 +51,8 @@ pub fn properties(module: &Module) -> Vec<Property> {
                 say!("Not seen: {title}", "未出现：{title:#}"),
             ),
         };
-        let says = VerdictTexts { so_far, broken, held: title.clone() };
-        Property { id: names::key(&declared.name), kind, title, says, source: "", monitor }
+        let text = VerdictTexts { so_far, broken, held: title.clone() };
+        Property { id: names::key(&declared.name), kind, title, text, source: "", monitor }
     };
     let no_errors = always(NO_ERRORS, "No run-time error occurs", "没有运行时错误")
         .broken("The program stopped with an error", "程序运行出错")

@@ -21,8 +21,7 @@ pub struct Comparison {
     /// When to choose which strategy, based on the results.
     pub advice: Text,
     /// The strategies that are compared.
-    #[doc(alias = "strategies")]
-    pub ways: &'static [ComparedStrategy],
+    pub strategies: &'static [ComparedStrategy],
     /// A table of model-checking results, shown before the trials.
     pub searched: Option<&'static Searched>,
     pub trials: &'static [Trial],

@@ -32,8 +32,7 @@ pub trait Definition: Sync {
     const NOT_MODELLED: &'static [Text];
     const TERMS: &'static [Term];
     /// The custom faults.
-    #[doc(alias = "CUSTOM_FAULTS")]
-    const INTERVENTIONS: &'static [CustomFault] = &[];
+    const CUSTOM_FAULTS: &'static [CustomFault] = &[];
     const REQUESTS: &'static [&'static str] = &[];
     const OPERATIONS: &'static [CustomFault] = &[];
     const SANDBOXES: &'static [Sandbox] = &[];
@@ -44,13 +43,11 @@ pub trait Definition: Sync {
     const TIMEOUT_TIMERS: &'static [&'static str] = crate::protocol::TIMEOUT_TIMERS;
     const NATURAL_LIMITS: &'static [&'static str] = &[];
     /// The scenarios.
-    #[doc(alias = "SCENARIOS")]
-    const ENTRIES: &'static [ScenarioSpec];
+    const SCENARIOS: &'static [ScenarioSpec];
     const ANNOTATIONS: AnnotationTable = &[];
 
     /// The first scenario; see [`Protocol::first_entry`].
-    #[doc(alias = "FIRST_SCENARIO")]
-    const FIRST_ENTRY: Option<&'static ScenarioSpec> = None;
+    const FIRST_SCENARIO: Option<&'static ScenarioSpec> = None;
 
     fn topology(settings: &Self::Settings) -> Topology;
     fn conflict(_settings: &Self::Settings) -> Option<Text> {
@@ -64,8 +61,7 @@ pub trait Definition: Sync {
     }
 
     /// Whether the property is checked with these settings.
-    #[doc(alias = "is_checked")]
-    fn is_judged(_settings: &Self::Settings, _property: &Property) -> bool {
+    fn is_checked(_settings: &Self::Settings, _property: &Property) -> bool {
         true
     }
     /// By default only the safety properties of consensus protocols. Override it for a mode that relies on clocks.
@@ -157,8 +153,8 @@ impl<D: Definition> Protocol for D {
     fn applies(&self, values: &Values, key: &str) -> bool {
         D::applies(&D::Settings::of(values), key)
     }
-    fn interventions(&self) -> &'static [CustomFault] {
-        D::INTERVENTIONS
+    fn custom_faults(&self) -> &'static [CustomFault] {
+        D::CUSTOM_FAULTS
     }
     fn requests(&self) -> &'static [&'static str] {
         D::REQUESTS
@@ -178,8 +174,8 @@ impl<D: Definition> Protocol for D {
     fn assumptions(&self, values: &Values, topology: &Topology) -> Assumptions {
         D::assumptions(&D::Settings::of(values), topology)
     }
-    fn is_judged(&self, values: &Values, property: &Property) -> bool {
-        D::is_judged(&D::Settings::of(values), property)
+    fn is_checked(&self, values: &Values, property: &Property) -> bool {
+        D::is_checked(&D::Settings::of(values), property)
     }
     fn holds_without_timing(&self, values: &Values, property: &Property) -> bool {
         D::holds_without_timing(&D::Settings::of(values), property)
@@ -209,8 +205,8 @@ impl<D: Definition> Protocol for D {
     fn label(&self, message: &Message, context: &EventContext, values: &Values) -> Option<MessageLabel> {
         D::label(message, context, &D::Settings::of(values))
     }
-    fn entries(&self) -> &'static [ScenarioSpec] {
-        D::ENTRIES
+    fn scenarios(&self) -> &'static [ScenarioSpec] {
+        D::SCENARIOS
     }
     fn timeout_timers(&self) -> &'static [&'static str] {
         D::TIMEOUT_TIMERS
@@ -218,8 +214,8 @@ impl<D: Definition> Protocol for D {
     fn annotations(&self) -> AnnotationTable {
         D::ANNOTATIONS
     }
-    fn first_entry(&self) -> Option<&'static ScenarioSpec> {
-        D::FIRST_ENTRY.or_else(|| self.entries().first())
+    fn first_scenario(&self) -> Option<&'static ScenarioSpec> {
+        D::FIRST_SCENARIO.or_else(|| self.scenarios().first())
     }
     fn service_properties(&self) -> &'static [&'static str] {
         D::SERVICE_PROPERTIES

@@ -230,8 +230,7 @@ pub trait Protocol: Sync {
         true
     }
     /// The custom faults.
-    #[doc(alias = "custom_faults")]
-    fn interventions(&self) -> &'static [CustomFault] {
+    fn custom_faults(&self) -> &'static [CustomFault] {
         &[]
     }
     /// The keys of the custom faults that submit ordinary client requests, such as a program's actions. No property may
@@ -255,8 +254,7 @@ pub trait Protocol: Sync {
     }
 
     /// Whether the property is checked with these values. One that the protocol does not claim is skipped.
-    #[doc(alias = "is_checked")]
-    fn is_judged(&self, _values: &Values, _property: &Property) -> bool {
+    fn is_checked(&self, _values: &Values, _property: &Property) -> bool {
         true
     }
     /// Whether the property should hold however early or late timers fire, and nodes retry unanswered requests. If so,
@@ -332,8 +330,7 @@ pub trait Protocol: Sync {
         None
     }
     /// Its scenarios.
-    #[doc(alias = "scenarios")]
-    fn entries(&self) -> &'static [ScenarioSpec];
+    fn scenarios(&self) -> &'static [ScenarioSpec];
     /// The kinds of its timers that are timeouts, and not pauses between two requests.
     fn timeout_timers(&self) -> &'static [&'static str] {
         TIMEOUT_TIMERS
@@ -343,9 +340,8 @@ pub trait Protocol: Sync {
         &[]
     }
     /// Its first scenario.
-    #[doc(alias = "first_scenario")]
-    fn first_entry(&self) -> Option<&'static ScenarioSpec> {
-        self.entries().first()
+    fn first_scenario(&self) -> Option<&'static ScenarioSpec> {
+        self.scenarios().first()
     }
     /// Where its sources are, as `family/folder`. Its WebAssembly chunk is named after this.
     #[cfg(not(target_family = "wasm"))]
@@ -359,6 +355,6 @@ impl dyn Protocol + '_ {
     /// The custom fault, disk fault or operation with this key.
     pub fn custom_fault(&self, key: &str) -> Option<&'static CustomFault> {
         let operation = || self.operations().iter().find(|operation| operation.key == key);
-        disk::custom_fault(self.interventions(), key).or_else(operation)
+        disk::custom_fault(self.custom_faults(), key).or_else(operation)
     }
 }

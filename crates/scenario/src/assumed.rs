@@ -126,7 +126,7 @@ impl Assumed {
 
 /// The keys of the faults that a protocol's assumptions can exclude.
 fn excludable(scenario: &Scenario) -> Vec<&'static str> {
-    let own = scenario.protocol.interventions().iter().map(|fault| fault.key);
+    let own = scenario.protocol.custom_faults().iter().map(|fault| fault.key);
     own.chain(scenario.protocol.source().map(|_| DUPLICATES)).collect()
 }
 

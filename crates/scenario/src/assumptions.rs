@@ -54,10 +54,10 @@ pub fn breach(assumptions: &Assumptions, fault: &Fault) -> Option<Breach> {
             let is_excessive = error_ppm.unsigned_abs() > clocks.drift_max_ppm().unsigned_abs();
             (is_excessive || reliable.contains(&node)).then_some(Breach::ClockFails(node))
         }
-        Fault::Intervention { node, key: STALL, .. } => {
+        Fault::CustomFault { node, key: STALL, .. } => {
             (pause_max.is_some() || reliable.contains(&node)).then_some(Breach::DiskStalls(node))
         }
-        Fault::Intervention { key, .. } => excluded.contains(&key).then_some(Breach::Excluded(key)),
+        Fault::CustomFault { key, .. } => excluded.contains(&key).then_some(Breach::Excluded(key)),
         Fault::Choose { node, .. } if reliable.contains(&node) && !fault.is_free_choice() => Some(Breach::Pauses(node)),
         Fault::Choose { .. } => exceeded(*pause_max, fault.lateness()?).map(Breach::LongPause),
         Fault::Drop { .. } | Fault::Reset { .. } | Fault::Restart { .. } | Fault::First { .. } => None,
@@ -198,7 +198,7 @@ fn with_conditions(count: Text, assumptions: &Assumptions, scenario: &Scenario, 
 pub fn free_actions(scenario: &Scenario, topology: &Topology) -> Option<u8> {
     let protocol = scenario.protocol;
     let source = protocol.source()?;
-    let mut actions = protocol.interventions().iter().filter(|custom| protocol.requests().contains(&custom.key));
+    let mut actions = protocol.custom_faults().iter().filter(|custom| protocol.requests().contains(&custom.key));
     let nodes = (0..topology.nodes.len() as u8).map(NodeId);
     let has_actions = actions.any(|action| nodes.clone().any(|node| (action.applies)(node, topology)));
     has_actions.then(|| source.free_actions(&scenario.values))

@@ -24,8 +24,7 @@ pub struct Catalogue(pub &'static [&'static dyn Protocol]);
 pub struct Listed {
     pub protocol: &'static dyn Protocol,
     /// The scenario spec from the catalogue.
-    #[doc(alias = "scenario_spec")]
-    pub entry: &'static ScenarioSpec,
+    pub scenario_spec: &'static ScenarioSpec,
 }
 
 impl Catalogue {
@@ -56,13 +55,13 @@ impl Catalogue {
     pub fn find(self, id: &str) -> Option<Listed> {
         if id.ends_with(ID_SUFFIX) {
             let named = self.protocols().filter(|protocol| id.starts_with(protocol.id()));
-            return named.flat_map(sandboxes_of).find(|listed| listed.entry.id == id);
+            return named.flat_map(sandboxes_of).find(|listed| listed.scenario_spec.id == id);
         }
 
         let of = |named| {
             self.protocols().filter(move |protocol| id.starts_with(protocol.id()) == named).flat_map(scenarios_of)
         };
-        of(true).chain(of(false)).find(|listed| listed.entry.id == id)
+        of(true).chain(of(false)).find(|listed| listed.scenario_spec.id == id)
     }
 
     /// The default scenario, or the first scenario if this catalogue does not have it.
@@ -86,7 +85,7 @@ impl Catalogue {
 
     /// The scenario whose ID is closest to a misspelt one. A protocol ID selects that protocol's first scenario.
     pub fn nearest(self, id: &str) -> Option<Listed> {
-        let ids = self.scenarios().chain(self.sandboxes()).map(|listed| listed.entry.id);
+        let ids = self.scenarios().chain(self.sandboxes()).map(|listed| listed.scenario_spec.id);
         let known = nearest(id, ids.chain(self.protocols().map(|protocol| protocol.id())))?;
         self.find(known).or_else(|| self.protocol(known).and_then(|protocol| scenarios_of(protocol).next()))
     }
@@ -99,12 +98,15 @@ impl Catalogue {
 
 /// A protocol's scenarios. All but the first are loaded lazily.
 pub fn scenarios_of(protocol: &'static dyn Protocol) -> impl Iterator<Item = Listed> {
-    let others = iter::once_with(|| protocol.entries()).flat_map(|entries| entries.iter().skip(1));
-    iter::once_with(|| protocol.first_entry()).flatten().chain(others).map(move |entry| Listed { protocol, entry })
+    let others = iter::once_with(|| protocol.scenarios()).flat_map(|entries| entries.iter().skip(1));
+    iter::once_with(|| protocol.first_scenario())
+        .flatten()
+        .chain(others)
+        .map(move |scenario_spec| Listed { protocol, scenario_spec })
 }
 
 fn sandboxes_of(protocol: &'static dyn Protocol) -> impl Iterator<Item = Listed> {
-    protocol.sandboxes().iter().map(move |sandbox| Listed { protocol, entry: &sandbox.spec })
+    protocol.sandboxes().iter().map(move |sandbox| Listed { protocol, scenario_spec: &sandbox.spec })
 }
 
 impl Scenario {
@@ -115,7 +117,7 @@ impl Scenario {
         }
 
         let origin = self.origin?;
-        self.protocol.sandboxes().iter().find(|sandbox| sandbox.spec.id == origin.entry.id)
+        self.protocol.sandboxes().iter().find(|sandbox| sandbox.spec.id == origin.scenario_spec.id)
     }
 
     pub(crate) fn parsed(&self, settings: &[(&'static str, &str)]) -> Vec<(&'static str, Value)> {
@@ -139,8 +141,8 @@ impl Scenario {
     pub(crate) fn listed(&self) -> Option<Listed> {
         let about = self.about.as_ref()?.property;
         self.origin.into_iter().chain(scenarios_of(self.protocol)).find(|listed| {
-            listed.entry.about == about
-                && listed.entry.faults.len() == self.faults.len()
+            listed.scenario_spec.about == about
+                && listed.scenario_spec.faults.len() == self.faults.len()
                 && Scenario { until: self.until, ..listed.scenario() } == *self
         })
     }
@@ -152,32 +154,38 @@ impl Listed {
     /// # Panics
     /// If the entry is invalid. Entries are not user input, and a test parses all of them.
     pub fn scenario(self) -> Scenario {
-        let Listed { protocol, entry } = self;
-        let mut scenario =
-            Scenario { seed: entry.seed, until: entry.until, origin: Some(self), ..Scenario::of(protocol) };
-        if entry.id.ends_with(ID_SUFFIX) {
+        let Listed { protocol, scenario_spec } = self;
+        let mut scenario = Scenario {
+            seed: scenario_spec.seed,
+            until: scenario_spec.until,
+            origin: Some(self),
+            ..Scenario::of(protocol)
+        };
+        if scenario_spec.id.ends_with(ID_SUFFIX) {
             scenario.values = scenario.values.in_sandbox();
         }
-        for (key, value) in entry.parameters {
+        for (key, value) in scenario_spec.parameters {
             let parameter = protocol.parameters().iter().find(|parameter| parameter.key == *key);
-            let parameter = parameter.unwrap_or_else(|| panic!("{}: no parameter {key}", entry.id));
-            let value = parameter.parse(value).unwrap_or_else(|error| panic!("{}: {}", entry.id, error.0));
+            let parameter = parameter.unwrap_or_else(|| panic!("{}: no parameter {key}", scenario_spec.id));
+            let value = parameter.parse(value).unwrap_or_else(|error| panic!("{}: {}", scenario_spec.id, error.0));
             scenario.values.set(parameter.key, value);
         }
         let topology = protocol.topology(&scenario.values);
         let notation = Notation::new(protocol, &topology);
-        scenario.faults = entry
+        scenario.faults = scenario_spec
             .faults
             .iter()
-            .map(|fault| notation.fault(fault).unwrap_or_else(|error| panic!("{}: {}", entry.id, error.sentence())))
+            .map(|fault| {
+                notation.fault(fault).unwrap_or_else(|error| panic!("{}: {}", scenario_spec.id, error.sentence()))
+            })
             .collect();
-        scenario.about = Some(About { property: entry.about, faults: Some(scenario.faults.clone()) });
+        scenario.about = Some(About { property: scenario_spec.about, faults: Some(scenario.faults.clone()) });
         scenario
     }
 
     /// The expected verdict of a property, if the entry lists one.
     pub fn expected(self, property: &str) -> Option<Expected> {
-        self.entry.expected.iter().find(|expectation| expectation.property == property).map(|e| e.verdict)
+        self.scenario_spec.expected.iter().find(|expectation| expectation.property == property).map(|e| e.verdict)
     }
 
     /// Whether a verdict matches the expected one. Any verdict matches if the entry does not list the property.

@@ -49,7 +49,7 @@ impl Run {
             StepKind::Fire(index) => format!("{node} fires {}", local(index)),
             StepKind::Durable(index) => format!("{node} persists {}", local(index)),
             StepKind::Disconnected(peer) => format!("{node} disconnects from {}", self.topology.name(peer)),
-            StepKind::Strike(index) => format!("{} begins", fault(index)),
+            StepKind::Inject(index) => format!("{} begins", fault(index)),
             StepKind::Heal(index) => format!("{} ends", fault(index)),
             StepKind::Send(_) | StepKind::Write(_) | StepKind::Fsync | StepKind::Set(_) | StepKind::Cancel(_) => {
                 unreachable!("an effect is not an event")

@@ -40,7 +40,7 @@ pub fn key_events(trace: &Trace, settled: &[EventIndex]) -> Vec<KeyEvent> {
     let mut lost = SortedSet::new();
     for (event, step) in trace.events.iter().enumerate() {
         match trace.steps[*step as usize].kind {
-            StepKind::Strike(_) | StepKind::Heal(_) => add(event as EventIndex, KeyEventKind::Fault),
+            StepKind::Inject(_) | StepKind::Heal(_) => add(event as EventIndex, KeyEventKind::Fault),
             StepKind::Lose(message, why) => {
                 let name = trace.message(message).name;
                 if lost.insert((name.subject, name.kind, name.from, name.to, why as u8)) {

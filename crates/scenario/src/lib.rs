@@ -167,7 +167,7 @@ impl Scenario {
     /// The properties that are checked with these parameters, in the protocol's order.
     pub fn properties(&self) -> impl Iterator<Item = &'static Property> + Clone {
         let all = self.protocol.properties().iter();
-        all.filter(|property| self.protocol.is_judged(&self.values, property))
+        all.filter(|property| self.protocol.is_checked(&self.values, property))
     }
 
     /// The checked property with this ID. The error is a predicate that follows the ID in a sentence.
@@ -175,7 +175,7 @@ impl Scenario {
         let protocol = self.protocol.id();
         match self.protocol.properties().iter().find(|property| property.id == id) {
             None => Err(say!("is not a property of {protocol}", "不是 {protocol} 的性质")),
-            Some(property) if self.protocol.is_judged(&self.values, property) => Ok(property),
+            Some(property) if self.protocol.is_checked(&self.values, property) => Ok(property),
             Some(_) => Err(say!(
                 "is not checked, because {protocol} does not guarantee it with these parameters",
                 "不在检查范围内，因为 {protocol} 在这组参数下不保证该性质"

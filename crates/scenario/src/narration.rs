@@ -111,7 +111,7 @@ impl Narrator<'_> {
                 )
             }
             StepKind::Lose(message, loss) => self.loss(trace.message(message), loss),
-            StepKind::Strike(fault) => self.fault_begins(fault),
+            StepKind::Inject(fault) => self.fault_begins(fault),
             StepKind::Heal(fault) => self.fault_ends(fault),
             // These are effects, and a moment is always at an event.
             StepKind::Send(_) | StepKind::Write(_) | StepKind::Fsync | StepKind::Set(_) | StepKind::Cancel(_) => {
@@ -225,15 +225,15 @@ impl Narrator<'_> {
             return Text::new("A fault is injected", "注入故障");
         };
         match fault {
-            Fault::Crash { node, place } => {
+            Fault::Crash { node, injection_point } => {
                 let predicate = if self.has_log(*node) {
                     Text::new("crashes, losing its memory but not its log", "宕机：内存数据丢失，日志还在")
                 } else {
                     Text::new("crashes, losing its memory", "宕机：内存数据丢失")
                 };
-                self.goes_down(*node, predicate, place)
+                self.goes_down(*node, predicate, injection_point)
             }
-            Fault::PowerLoss { node, kept, place } => {
+            Fault::PowerLoss { node, kept, injection_point } => {
                 let predicate = match kept {
                     0 => Text::new(
                         "loses power: its unsynced writes are lost, even if other nodes have seen them",
@@ -244,7 +244,7 @@ impl Narrator<'_> {
                         "断电：未刷盘的写入只保留前 {kept} 条，其余全部丢失，即使已对其他节点可见"
                     ),
                 };
-                self.goes_down(*node, predicate, place)
+                self.goes_down(*node, predicate, injection_point)
             }
             Fault::Restart { node, .. } => {
                 let predicate = if self.has_log(*node) {
@@ -334,7 +334,7 @@ impl Narrator<'_> {
                     "{name:#}的时钟开始漂移：它的定时器和租约会{error:#}到期"
                 )
             }
-            Fault::Intervention { node, key, arguments, .. } => {
+            Fault::CustomFault { node, key, arguments, .. } => {
                 let node = self.name(*node);
                 let name = self.words.custom_fault(key, arguments);
                 say!("{node}: {name}", "{node:#}：{name:#}")

@@ -81,7 +81,7 @@ impl Run {
     }
 
     pub(crate) fn is_action(&self, fault: &Fault) -> bool {
-        matches!(fault, Fault::Intervention { key, .. } if self.scenario.protocol.requests().contains(key))
+        matches!(fault, Fault::CustomFault { key, .. } if self.scenario.protocol.requests().contains(key))
     }
 }
 
@@ -132,7 +132,7 @@ fn unfixed(run: &Run, original: Values) -> Option<Arc<Run>> {
 }
 
 fn listed_run(scenario: Scenario) -> Arc<Run> {
-    let id = |scenario: &Scenario| scenario.origin.map(|origin| origin.entry.id);
+    let id = |scenario: &Scenario| scenario.origin.map(|origin| origin.scenario_spec.id);
     let latest = LATEST.take().filter(|run| run.scenario == scenario && id(&run.scenario) == id(&scenario));
     let run = latest.unwrap_or_else(|| Arc::new(Run::of(scenario)));
     LATEST.set(Some(run.clone()));
@@ -198,7 +198,7 @@ fn without_last_cause(run: &Run) -> Option<Box<Run>> {
 
     let faults = &run.scenario.faults;
     let mut suspects: Vec<usize> = (0..faults.len()).filter(|index| run.is_harmful(&faults[*index])).collect();
-    faultline_sim::sorted::sort_by_key(&mut suspects, |index| run.trace.struck[*index].first().copied());
+    faultline_sim::sorted::sort_by_key(&mut suspects, |index| run.trace.injected[*index].first().copied());
 
     for index in suspects.into_iter().rev().take(FAULTS_MAX) {
         let mut others = faults.clone();

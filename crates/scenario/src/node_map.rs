@@ -38,7 +38,7 @@ impl NodeMap<'_> {
             }
         }
 
-        if let Fault::Intervention { node, key, .. } = &fault {
+        if let Fault::CustomFault { node, key, .. } = &fault {
             let known = self.protocol.custom_fault(key)?;
             if !(known.applies)(*node, self.to) {
                 return None;

@@ -20,8 +20,7 @@ pub struct ParseError {
     /// The problem, as a lower-case phrase.
     pub what: Text,
     /// The fix, as a sentence without a full stop.
-    #[doc(alias = "fix")]
-    pub mend: Text,
+    pub fix: Text,
     /// The likely replacement for `part`. An empty string means that the part should be removed.
     pub instead: Option<String>,
     /// The ID of the closest catalogue scenario; `None` if the input was not a whole link.
@@ -40,7 +39,7 @@ impl ParseError {
 
     /// The whole error as text, for the CLI and for screen readers.
     pub fn sentence(&self) -> Text {
-        let ParseError { part, what, mend: remedy, .. } = self;
+        let ParseError { part, what, fix: remedy, .. } = self;
         let fix = if remedy.en.ends_with('?') { remedy.clone() } else { say!("{remedy}.", "{remedy:#}。") };
         let from = self.range.start + 1;
         if part.is_empty() {
@@ -120,7 +119,7 @@ impl<'a> InputSlice<'a> {
             Some((end, _)) => format!("{}…", &self.text[..end]),
             None => self.text.to_owned(),
         };
-        Box::new(ParseError { part, range: self.range(), what, mend: fix, instead: None, nearest: None })
+        Box::new(ParseError { part, range: self.range(), what, fix, instead: None, nearest: None })
     }
 
     /// Parses an unsigned integer from `minimum` to `maximum`.

@@ -42,8 +42,7 @@ pub struct Run {
     /// In the order of the protocol's properties.
     pub verdicts: Vec<PropertyVerdict>,
     /// The key events.
-    #[doc(alias = "key_events")]
-    pub beats: Vec<KeyEvent>,
+    pub key_events: Vec<KeyEvent>,
     pub digest: Digest,
     /// Evenly spaced snapshots. Empty if the run was made in the worker, which then computes the scenes.
     pub(super) snapshots: Vec<Driver>,
@@ -113,8 +112,7 @@ pub struct Scene {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct NodeScene {
     /// Its status; none while it is down.
-    #[doc(alias = "status")]
-    pub face: Option<NodeStatus>,
+    pub role_status: Option<NodeStatus>,
     pub status: Status,
     pub conditions: Vec<Condition>,
     pub clock: Clock,
@@ -425,7 +423,7 @@ impl IncrementalRun {
         let Recording { trace, watcher: evaluate, .. } = self.recording;
         let (verdicts, settled) = evaluate.finish(&trace, ending);
         let run = Run {
-            beats: key_events(&trace, &settled),
+            key_events: key_events(&trace, &settled),
             digest: Digest(self.driver.digest()),
             scenario: self.scenario,
             topology: self.topology,
@@ -448,5 +446,5 @@ fn node_scene(world: &World, node: NodeId) -> NodeScene {
     let process = &world.nodes()[node.index()];
     let clock = world.clock(node).clone();
     let conditions = process.conditions(clock.monotonic(world.now()));
-    NodeScene { face: process.face(), status: world.status(node), conditions, clock }
+    NodeScene { role_status: process.status(), status: world.status(node), conditions, clock }
 }

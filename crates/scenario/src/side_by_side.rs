@@ -177,21 +177,23 @@ struct Translator<'a> {
 impl Translator<'_> {
     fn fault(&self, index: FaultIndex, fault: &Fault) -> Result<Fault, Text> {
         Ok(match fault.clone() {
-            Fault::Crash { node, .. } => Fault::Crash { node: self.node(node)?, place: self.injection_point(index)? },
+            Fault::Crash { node, .. } => {
+                Fault::Crash { node: self.node(node)?, injection_point: self.injection_point(index)? }
+            }
             Fault::PowerLoss { node, kept, .. } => {
-                Fault::PowerLoss { node: self.node(node)?, place: self.injection_point(index)?, kept }
+                Fault::PowerLoss { node: self.node(node)?, injection_point: self.injection_point(index)?, kept }
             }
             Fault::Restart { node, .. } => {
-                Fault::Restart { node: self.node(node)?, place: self.injection_point(index)? }
+                Fault::Restart { node: self.node(node)?, injection_point: self.injection_point(index)? }
             }
             Fault::Pause { node, lasting, .. } => {
-                Fault::Pause { node: self.node(node)?, place: self.injection_point(index)?, lasting }
+                Fault::Pause { node: self.node(node)?, injection_point: self.injection_point(index)?, lasting }
             }
             Fault::ClockJump { node, by_micros, .. } => {
-                Fault::ClockJump { node: self.node(node)?, place: self.injection_point(index)?, by_micros }
+                Fault::ClockJump { node: self.node(node)?, injection_point: self.injection_point(index)?, by_micros }
             }
             Fault::ClockRate { node, error_ppm, .. } => {
-                Fault::ClockRate { node: self.node(node)?, place: self.injection_point(index)?, error_ppm }
+                Fault::ClockRate { node: self.node(node)?, injection_point: self.injection_point(index)?, error_ppm }
             }
             Fault::Partition { groups, one_way, at, lasting } => {
                 let groups = groups.iter().map(|group| self.nodes(group)).collect::<Result<_, _>>()?;
@@ -206,7 +208,7 @@ impl Translator<'_> {
             Fault::Drop { message } => Fault::Drop { message: self.message(message)? },
             Fault::Duplicate { message, after } => Fault::Duplicate { message: self.message(message)?, after },
             Fault::Delay { message, by } => Fault::Delay { message: self.message(message)?, by },
-            Fault::Intervention { node, key, arguments, .. } => self.custom_fault(index, node, key, arguments)?,
+            Fault::CustomFault { node, key, arguments, .. } => self.custom_fault(index, node, key, arguments)?,
             Fault::Choose { node, pick } => Fault::Choose { node: self.node(node)?, pick },
             Fault::First { .. } => {
                 return Err(Text::new(
@@ -243,7 +245,7 @@ impl Translator<'_> {
             _ => Span::ZERO,
         };
 
-        let Some(step) = self.run.trace.struck.get(usize::from(index)).and_then(|steps| steps.first()) else {
+        let Some(step) = self.run.trace.injected.get(usize::from(index)).and_then(|steps| steps.first()) else {
             return Err(Text::new(
                 "The fault never triggered in the original run, so it has no injection time.",
                 "该故障在原来的运行中没有触发，无法确定注入时刻。",
@@ -272,10 +274,15 @@ impl Translator<'_> {
     ) -> Result<Fault, Text> {
         let title = self.protocol.name();
         let node = self.node(node)?;
-        let theirs = faultline_protocol::disk::custom_fault(self.protocol.interventions(), key);
+        let theirs = faultline_protocol::disk::custom_fault(self.protocol.custom_faults(), key);
         match theirs {
             Some(theirs) if (theirs.applies)(node, self.topology) && theirs.arguments.len() == arguments.len() => {
-                Ok(Fault::Intervention { node, place: self.injection_point(index)?, key: theirs.key, arguments })
+                Ok(Fault::CustomFault {
+                    node,
+                    injection_point: self.injection_point(index)?,
+                    key: theirs.key,
+                    arguments,
+                })
             }
             _ => Err(say!("{title} does not support this fault.", "{title:#}不支持这种故障。")),
         }
@@ -385,7 +392,7 @@ fn same_step(ours: &Run, theirs: &Run, step: usize) -> bool {
             let yours = theirs.trace.local(yours);
             (mine.name, mine.due) == (yours.name, yours.due)
         }
-        (StepKind::Strike(mine), StepKind::Strike(yours)) | (StepKind::Heal(mine), StepKind::Heal(yours)) => {
+        (StepKind::Inject(mine), StepKind::Inject(yours)) | (StepKind::Heal(mine), StepKind::Heal(yours)) => {
             ours.scenario.faults.get(usize::from(mine)) == theirs.scenario.faults.get(usize::from(yours))
         }
         (mine, yours) => mine == yours,
@@ -436,7 +443,7 @@ fn abstract_steps(run: &Run) -> SortedMap<(Position, u8), Vec<AbstractStep>> {
             },
             StepKind::Fire(_) => AbstractKind::TimesOut,
             StepKind::Disconnected(_) => AbstractKind::Disconnected,
-            StepKind::Strike(_) => AbstractKind::FaultBegins,
+            StepKind::Inject(_) => AbstractKind::FaultBegins,
             StepKind::Heal(_) => AbstractKind::FaultEnds,
             StepKind::Write(_) | StepKind::Fsync | StepKind::Set(_) | StepKind::Cancel(_) => continue,
         };

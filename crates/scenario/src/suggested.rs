@@ -117,7 +117,7 @@ fn tenant(run: &Run, role: BandKind, wanted: Instant) -> Option<(NodeId, Instant
 /// A node's own faults before an instant come first, or they would no longer trigger.
 fn latest_fault(run: &Run, node: NodeId, before: Instant) -> Instant {
     let mut latest = Instant::START;
-    for (fault, steps) in run.scenario.faults.iter().zip(&run.trace.struck) {
+    for (fault, steps) in run.scenario.faults.iter().zip(&run.trace.injected) {
         let Some(step) = steps.first() else { continue };
         let at = run.trace.steps[*step as usize].at;
         if fault.node() == Some(node) && at < before {

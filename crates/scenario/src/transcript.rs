@@ -27,8 +27,8 @@ pub fn transcript(run: &Run, spec: Option<&'static ScenarioSpec>) -> String {
 }
 
 /// Streams the transcript, for long runs.
-pub fn write_transcript(run: &Run, entry: Option<&'static ScenarioSpec>, out: &mut dyn Write) -> fmt::Result {
-    let link = Link { entry, ..Link::of(run.scenario.clone()) };
+pub fn write_transcript(run: &Run, scenario_spec: Option<&'static ScenarioSpec>, out: &mut dyn Write) -> fmt::Result {
+    let link = Link { scenario_spec, ..Link::of(run.scenario.clone()) };
     writeln!(out, "{link}")?;
     writeln!(out, "model {}", run.scenario.protocol.version())?;
     let transcriber = Transcriber { run, notation: Notation::new(run.scenario.protocol, &run.topology) };
@@ -45,7 +45,7 @@ pub fn write_transcript(run: &Run, entry: Option<&'static ScenarioSpec>, out: &m
 
         // A status can take a scan of the node's state, and only a fault changes other nodes than the event's.
         let steps = run.trace.steps_of(event);
-        let has_fault = steps.iter().any(|step| matches!(step.kind, StepKind::Strike(_) | StepKind::Heal(_)));
+        let has_fault = steps.iter().any(|step| matches!(step.kind, StepKind::Inject(_) | StepKind::Heal(_)));
         for (index, status) in statuses.iter_mut().enumerate() {
             if awaits_start[index] {
                 "-".clone_into(status);
@@ -60,7 +60,7 @@ pub fn write_transcript(run: &Run, entry: Option<&'static ScenarioSpec>, out: &m
 
 /// The word in a node's column.
 fn node_status(world: &World, node: NodeId) -> String {
-    let status = match (world.status(node), world.nodes()[node.index()].face()) {
+    let status = match (world.status(node), world.nodes()[node.index()].status()) {
         (Status::Down, _) | (_, None) => "(down)".to_owned(),
         (Status::Paused, Some(status)) => format!("({})", status.word),
         (Status::Running, Some(status)) => status.word.to_string(),
@@ -74,7 +74,7 @@ pub fn describe_event(run: &Run, event: EventIndex) -> String {
 }
 
 fn starts_or_crashes(run: &Run, kind: StepKind) -> bool {
-    let StepKind::Strike(fault) = kind else { return kind == StepKind::Start };
+    let StepKind::Inject(fault) = kind else { return kind == StepKind::Start };
     matches!(run.scenario.faults.get(usize::from(fault)), Some(Fault::Crash { .. } | Fault::PowerLoss { .. }))
 }
 
@@ -179,7 +179,7 @@ impl Transcriber<'_> {
             StepKind::Lose(index, loss) => {
                 format!("lost {} ({})", self.notation.message_name(&message(index)), loss_word(loss))
             }
-            StepKind::Strike(fault) => format!("inject {}", self.fault(fault)),
+            StepKind::Inject(fault) => format!("inject {}", self.fault(fault)),
             StepKind::Heal(fault) => format!("ends {}", self.fault(fault)),
             StepKind::Send(index) => self.notation.anchor_name(&Anchor::Sends(message(index))),
             StepKind::Write(index) => self.notation.anchor_name(&Anchor::Writes(local(index))),
@@ -222,7 +222,7 @@ model 2
 holds     answered
 quiescent after 9 events at 30ms
 digest ";
-        let text = transcript(&run, link.entry);
+        let text = transcript(&run, link.scenario_spec);
         assert!(text.starts_with(expected), "{text}");
         assert_eq!(text.trim_end().strip_prefix(expected), Some(run.digest.to_string().as_str()));
     }

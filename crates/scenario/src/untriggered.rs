@@ -62,10 +62,10 @@ pub fn reason(run: &Run, fault: &Fault) -> Text {
         (Fault::Crash { .. } | Fault::PowerLoss { .. } | Fault::Pause { .. }, _) => {
             Text::new("the node is already down at that point", "该节点此时已经宕机")
         }
-        (Fault::Intervention { key, .. }, _) if needs_sandbox(run, key) => {
+        (Fault::CustomFault { key, .. }, _) if needs_sandbox(run, key) => {
             Text::new("this operation works only in a sandbox", "该操作仅在沙盒中有效")
         }
-        (Fault::Intervention { .. }, _) => Text::new(
+        (Fault::CustomFault { .. }, _) => Text::new(
             "at that point the node is down or paused, or the fault has no target",
             "该节点此时已宕机或正在停顿，或者该故障没有作用对象",
         ),

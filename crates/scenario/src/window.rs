@@ -157,7 +157,7 @@ fn last_novelty(trace: &Trace, horizon: Instant) -> Instant {
 /// When the reaction to the last fault is over, such as the election that follows a crash: the last of the first
 /// deliveries of each kind of message after it. Kinds that were routine before the fault do not count.
 fn last_reaction(trace: &Trace) -> Option<Instant> {
-    let fault = trace.steps.iter().rposition(|step| matches!(step.kind, StepKind::Strike(_)))?;
+    let fault = trace.steps.iter().rposition(|step| matches!(step.kind, StepKind::Inject(_)))?;
     let mut counts = SortedMap::new();
     let mut last = None;
     for (index, step) in trace.steps.iter().enumerate() {
@@ -179,7 +179,7 @@ impl Lookahead {
         let at = |event| trace.event(event).at;
         let open = trace.stretches.iter().filter(|stretch| at(stretch.from) <= horizon);
         let ended = open.filter_map(|stretch| stretch.to).map(at).max();
-        let faults = trace.steps.iter().rev().find(|step| matches!(step.kind, StepKind::Strike(_) | StepKind::Heal(_)));
+        let faults = trace.steps.iter().rev().find(|step| matches!(step.kind, StepKind::Inject(_) | StepKind::Heal(_)));
         // A liveness violation is final only at quiescence, so include it.
         let quiescence = (self.run.ending == Ending::Quiescent).then(|| trace.end());
         [Some(self.last_property_change), ended, faults.map(|step| step.at), quiescence, self.last_novelty]
@@ -341,7 +341,7 @@ fn upcoming_timers(run: &Run, words: &Words) -> Vec<Upcoming> {
 fn upcoming_faults(run: &Run, words: &Words) -> Vec<Upcoming> {
     let mut upcoming = Vec::new();
     for (index, fault) in run.scenario.faults.iter().enumerate() {
-        if let Some(step) = run.trace.struck[index].first() {
+        if let Some(step) = run.trace.injected[index].first() {
             let Some(lasting) = duration(fault) else { continue };
             let at = run.trace.steps[*step as usize].at + lasting;
             upcoming.push(Upcoming { is_repeat: false, at, text: with_time(words.over(fault), at) });

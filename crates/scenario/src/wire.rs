@@ -136,13 +136,13 @@ impl WireRun {
             steps: trace.steps.clone(),
             events: trace.events.clone(),
             stretches: trace.stretches.clone(),
-            injected: trace.struck.clone(),
+            injected: trace.injected.clone(),
             clocks: trace.clocks.clone(),
             precomputed: Precomputed { measures: run.measures(), charts: run.charts() },
             ending: run.ending,
             verdicts: run.verdicts.iter().map(|result| (result.verdict.clone(), result.turns.clone())).collect(),
             named,
-            key_events: run.beats.clone(),
+            key_events: run.key_events.clone(),
             digest: run.digest,
         }
     }
@@ -185,12 +185,12 @@ impl WireRun {
                 messages,
                 locals,
                 stretches: self.stretches,
-                struck: self.injected,
+                injected: self.injected,
                 clocks: self.clocks,
             },
             ending: self.ending,
             verdicts: result.collect(),
-            beats: self.key_events,
+            key_events: self.key_events,
             digest: self.digest,
             snapshots: Vec::new(),
             precomputed: Some(self.precomputed),
@@ -217,7 +217,7 @@ impl Run {
             .map(|index| {
                 let latest = self.trace.clocks.iter().rfind(|(when, node, _)| node.index() == index && *when <= at);
                 let clock = latest.map(|(.., clock)| clock.clone()).unwrap_or_default();
-                NodeScene { face: None, status: Status::Running, conditions: Vec::new(), clock }
+                NodeScene { role_status: None, status: Status::Running, conditions: Vec::new(), clock }
             })
             .collect();
         // Stretches are sorted by their start.

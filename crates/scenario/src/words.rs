@@ -34,10 +34,14 @@ impl<'a> Words<'a> {
     /// A fault as an instruction: "Crash Coordinator just after it sends “commit” to Stock".
     pub fn fault(&self, fault: &Fault) -> Text {
         match fault {
-            Fault::Crash { node, place } => self.node_fault("Crash", *node, Text::new("", "宕机"), place),
-            Fault::Restart { node, place } => self.node_fault("Restart", *node, Text::new("", "重启"), place),
-            Fault::PowerLoss { node, place, kept } => {
-                let fault = self.node_fault("Cut power to", *node, Text::new("", "断电"), place);
+            Fault::Crash { node, injection_point } => {
+                self.node_fault("Crash", *node, Text::new("", "宕机"), injection_point)
+            }
+            Fault::Restart { node, injection_point } => {
+                self.node_fault("Restart", *node, Text::new("", "重启"), injection_point)
+            }
+            Fault::PowerLoss { node, injection_point, kept } => {
+                let fault = self.node_fault("Cut power to", *node, Text::new("", "断电"), injection_point);
                 match kept {
                     0 => say!("{fault}, losing its unsynced writes", "{fault:#}，未刷盘的写入全部丢失"),
                     _ => say!(
@@ -46,9 +50,9 @@ impl<'a> Words<'a> {
                     ),
                 }
             }
-            Fault::Pause { node, place, lasting } => {
+            Fault::Pause { node, injection_point, lasting } => {
                 let duration = span(*lasting);
-                self.node_fault("Pause", *node, say!(" for {duration}", "停顿 {duration}"), place)
+                self.node_fault("Pause", *node, say!(" for {duration}", "停顿 {duration}"), injection_point)
             }
             Fault::Partition { groups, one_way, at, lasting } => {
                 let (first, others) = self.sides(groups);
@@ -101,20 +105,20 @@ impl<'a> Words<'a> {
                 let fault = say!("Add {by} of latency from {from} to {to}", "{from:#}到{to:#}的延迟增加 {by}");
                 with_interval(fault, *at, *lasting)
             }
-            Fault::ClockJump { node, place, by_micros } => {
+            Fault::ClockJump { node, injection_point, by_micros } => {
                 let jump = clock_jump(*by_micros, span);
-                self.node_fault("Set the wall clock of", *node, say!(" {jump}", "系统时钟{jump:#}"), place)
+                self.node_fault("Set the wall clock of", *node, say!(" {jump}", "系统时钟{jump:#}"), injection_point)
             }
-            Fault::ClockRate { node, place, error_ppm } => {
+            Fault::ClockRate { node, injection_point, error_ppm } => {
                 let error = error_ppm.unsigned_abs();
                 let drift = if *error_ppm < 0 { Text::new("slow", "慢") } else { Text::new("fast", "快") };
                 let drift = say!(" run {error} ppm {drift}", "发生时钟漂移（偏{drift:#} {error} ppm）");
-                self.node_fault("Make the clocks of", *node, drift, place)
+                self.node_fault("Make the clocks of", *node, drift, injection_point)
             }
-            Fault::Intervention { node, place, key, arguments } => {
+            Fault::CustomFault { node, injection_point, key, arguments } => {
                 let node = self.name(*node);
                 let name = self.custom_fault(key, arguments);
-                let when = self.when(place);
+                let when = self.when(injection_point);
                 say!("{node}: {name} {when}", "{node:#}：{when:#}{name:#}")
             }
             Fault::First { action, at, .. } => self.first(action, *at),

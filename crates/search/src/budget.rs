@@ -19,8 +19,7 @@ pub struct Allowance {
     /// The faulty node, either end of a message or a connection, or the node that a partition isolates.
     pub node: Option<NodeId>,
     /// For custom faults: only this one.
-    #[doc(alias = "custom_fault")]
-    pub intervention: Option<&'static str>,
+    pub custom_fault: Option<&'static str>,
     /// From 1 to [`FAULTS_IN_ALL_MAX`].
     pub most: u8,
 }
@@ -28,7 +27,7 @@ pub struct Allowance {
 impl Allowance {
     /// Up to `most` faults of a kind, on any node.
     pub fn of(kind: FaultKind, most: u8) -> Allowance {
-        Allowance { kind, node: None, intervention: None, most }
+        Allowance { kind, node: None, custom_fault: None, most }
     }
 }
 
@@ -61,7 +60,7 @@ impl Remaining {
 impl Budget {
     /// These allowances, with at most `in_all` faults per run.
     pub fn new(mut allowances: Vec<Allowance>, in_all: u8) -> Budget {
-        sort_by_key(&mut allowances, |a| (a.node.is_none(), a.intervention.is_none(), a.node, a.kind, a.intervention));
+        sort_by_key(&mut allowances, |a| (a.node.is_none(), a.custom_fault.is_none(), a.node, a.kind, a.custom_fault));
         let sum = allowances.iter().fold(0u8, |sum, allowance| sum.saturating_add(allowance.most));
         Budget { allowances, in_all: in_all.min(sum).min(FAULTS_IN_ALL_MAX) }
     }
@@ -145,7 +144,7 @@ impl Budget {
             });
 
             let custom_fault = custom_fault.map(|key| {
-                let declared = protocol.interventions().iter().filter(|_| kind == FaultKind::Intervention);
+                let declared = protocol.custom_faults().iter().filter(|_| kind == FaultKind::CustomFault);
                 let known = declared.clone().map(|declared| declared.key).collect::<Vec<_>>().join(", ");
                 let unknown = || {
                     let what = say!("the protocol defines no such fault", "该协议没有定义这种故障");
@@ -165,7 +164,7 @@ impl Budget {
 
             counted &= most.is_some();
             let most = most.transpose()?.unwrap_or(FAULTS_IN_ALL_MAX);
-            allowances.push(Allowance { kind, node: node.transpose()?, intervention: custom_fault.transpose()?, most });
+            allowances.push(Allowance { kind, node: node.transpose()?, custom_fault: custom_fault.transpose()?, most });
         }
 
         let sum = allowances.iter().fold(0u8, |sum, allowance| sum.saturating_add(allowance.most));
@@ -176,7 +175,7 @@ impl Budget {
     pub fn write(&self, topology: &Topology) -> String {
         let one = |allowance: &Allowance| {
             let node = allowance.node.map_or_else(String::new, |node| format!(":{}", topology.name(node)));
-            let key = allowance.intervention.map_or_else(String::new, |key| format!(".{key}"));
+            let key = allowance.custom_fault.map_or_else(String::new, |key| format!(".{key}"));
             format!("{}{key}{node}={}", allowance.kind.key(), allowance.most.min(self.in_all.max(1)))
         };
         self.allowances.iter().map(one).collect::<Vec<_>>().join(",")
@@ -205,8 +204,8 @@ impl Remaining {
 
         let fits = |(allowance, left): (&Allowance, &u8)| {
             allowance.kind == kind && *left > 0 && allowance.node.is_none_or(|node| touches(fault, node)) && {
-                let is = |wanted| matches!(fault, Fault::Intervention { key, .. } if *key == wanted);
-                allowance.intervention.is_none_or(is)
+                let is = |wanted| matches!(fault, Fault::CustomFault { key, .. } if *key == wanted);
+                allowance.custom_fault.is_none_or(is)
             }
         };
 

@@ -41,7 +41,7 @@ pub enum Figure<'a> {
 fn cells(comparison: &'static Comparison) -> impl Iterator<Item = (&'static ComparedStrategy, &'static Load)> {
     comparison.trials.iter().flat_map(|trial| {
         let loads = trial.loads.iter();
-        comparison.ways.iter().flat_map(move |strategy| loads.clone().map(move |load| (strategy, load)))
+        comparison.strategies.iter().flat_map(move |strategy| loads.clone().map(move |load| (strategy, load)))
     })
 }
 
@@ -101,7 +101,7 @@ impl ComparisonTable {
     pub fn cell(&self, comparison: &Comparison, trial: usize, strategy: usize, load: usize) -> Option<&SweepResults> {
         let before: usize = comparison.trials.iter().take(trial).map(|trial| trial.loads.len()).sum();
         let loads = comparison.trials.get(trial)?.loads.len();
-        self.cells.get(before * comparison.ways.len() + strategy * loads + load)
+        self.cells.get(before * comparison.strategies.len() + strategy * loads + load)
     }
 }
 

@@ -53,7 +53,7 @@ impl Found {
         };
 
         let instant = run.trace.event(at).at;
-        let triggered = run.trace.struck.iter().skip(run.scenario.faults.len() - added.len()).flatten();
+        let triggered = run.trace.injected.iter().skip(run.scenario.faults.len() - added.len()).flatten();
         let begins = triggered.min().map(|step| run.trace.steps[*step as usize].at);
 
         let position = Position::of(&run.trace, at);
@@ -374,7 +374,7 @@ pub(crate) fn unended(driver: &Driver, added: &[Fault], stops: u8) -> Option<Bre
             (is_down(&node) && down > stops.into()).then_some(Breach::NeverRestarts(node))
         }
         Fault::Partition { lasting: None, .. } => Some(Breach::NeverHeals),
-        Fault::Intervention { node, key: STALL, .. } => {
+        Fault::CustomFault { node, key: STALL, .. } => {
             driver.world().is_disk_stalled(node).then_some(Breach::NeverResumes(node))
         }
         _ => None,

@@ -37,7 +37,7 @@ impl DowntimeLimit {
         // The same for each downtime that has exceeded the limit, and when it has ended.
         let mut overdue: Vec<(Instant, Option<Instant>)> = Vec::new();
         for step in &trace.steps {
-            let StepKind::Strike(index) = step.kind else { continue };
+            let StepKind::Inject(index) = step.kind else { continue };
             match faults.get(usize::from(index)) {
                 Some(Fault::Crash { .. } | Fault::PowerLoss { .. }) if usize::from(index) >= own => {
                     down.push((step.node, step.at + self.longest));

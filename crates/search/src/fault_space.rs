@@ -32,7 +32,7 @@ pub(crate) struct FaultSpace {
 
 /// Whether a fault only chooses the order of steps inside a `Database`.
 pub(crate) fn is_preemption(fault: &Fault) -> bool {
-    matches!(fault, Fault::Intervention { key: PREEMPT, .. })
+    matches!(fault, Fault::CustomFault { key: PREEMPT, .. })
 }
 
 /// Whether a fault only chooses which message a node handles first when its pause ends.
@@ -78,7 +78,7 @@ impl FaultSpace {
         let is_unnamed = |node: &_| faults.iter().all(|allowance| allowance.node != Some(*node));
         self.assumptions.clients.retain(is_unnamed);
         self.assumptions.reliable.retain(is_unnamed);
-        let kind_of = |key| if key == DUPLICATES { FaultKind::Duplicate } else { FaultKind::Intervention };
+        let kind_of = |key| if key == DUPLICATES { FaultKind::Duplicate } else { FaultKind::CustomFault };
         self.assumptions.excluded.retain(|key| !names(kind_of(*key)));
 
         // A crash that is chosen without a restart may be permanent.
@@ -103,7 +103,9 @@ impl FaultSpace {
 
     /// Whether a fault only postpones a client's next request.
     pub fn is_postponement(&self, fault: &Fault) -> bool {
-        let Fault::Pause { node, place: InjectionPoint::Before(Anchor::Fires(_)), .. } = fault else { return false };
+        let Fault::Pause { node, injection_point: InjectionPoint::Before(Anchor::Fires(_)), .. } = fault else {
+            return false;
+        };
         self.assumptions.clients.contains(node)
     }
 
@@ -120,7 +122,7 @@ impl FaultSpace {
     }
 
     pub fn actions_in(&self, faults: &[Fault]) -> u8 {
-        let is_action = |fault: &&Fault| matches!(fault, Fault::Intervention { key, .. } if self.is_action(key));
+        let is_action = |fault: &&Fault| matches!(fault, Fault::CustomFault { key, .. } if self.is_action(key));
         faults.iter().filter(is_action).count().min(u8::MAX.into()) as u8
     }
 

@@ -102,26 +102,28 @@ impl Injector {
 
     fn at_node(&self, kind: FaultKind, node: NodeId, point: InjectionPoint, magnitudes: &dyn Magnitudes) -> Vec<Fault> {
         match kind {
-            FaultKind::Crash => vec![Fault::Crash { node, place: point }],
-            FaultKind::Restart => vec![Fault::Restart { node, place: point }],
+            FaultKind::Crash => vec![Fault::Crash { node, injection_point: point }],
+            FaultKind::Restart => vec![Fault::Restart { node, injection_point: point }],
             FaultKind::PowerLoss => (0..magnitudes.kept_writes_limit(node))
-                .map(|kept| Fault::PowerLoss { node, place: point, kept })
+                .map(|kept| Fault::PowerLoss { node, injection_point: point, kept })
                 .collect(),
-            FaultKind::Pause => vec![Fault::Pause { node, place: point, lasting: magnitudes.length() }],
-            FaultKind::DiskStall => vec![Fault::Intervention { node, place: point, key: STALL, arguments: Vec::new() }],
+            FaultKind::Pause => vec![Fault::Pause { node, injection_point: point, lasting: magnitudes.length() }],
+            FaultKind::DiskStall => {
+                vec![Fault::CustomFault { node, injection_point: point, key: STALL, arguments: Vec::new() }]
+            }
             FaultKind::ClockJump => magnitudes
                 .clock_jumps()
                 .into_iter()
-                .map(|by_micros| Fault::ClockJump { node, place: point, by_micros })
+                .map(|by_micros| Fault::ClockJump { node, injection_point: point, by_micros })
                 .collect(),
             FaultKind::ClockRate => [-RATE_ERROR_MAX_PPM, RATE_ERROR_MAX_PPM]
-                .map(|error_ppm| Fault::ClockRate { node, place: point, error_ppm })
+                .map(|error_ppm| Fault::ClockRate { node, injection_point: point, error_ppm })
                 .into(),
-            FaultKind::Intervention => {
+            FaultKind::CustomFault => {
                 let all =
                     self.custom_faults(node, &|own| magnitudes.tries(own), &|argument| magnitudes.values(argument));
                 all.into_iter()
-                    .map(|(key, arguments)| Fault::Intervention { node, place: point, key, arguments })
+                    .map(|(key, arguments)| Fault::CustomFault { node, injection_point: point, key, arguments })
                     .collect()
             }
             _ => Vec::new(),
@@ -137,7 +139,7 @@ impl Injector {
     ) -> Vec<(&'static str, Vec<u32>)> {
         let mut found = Vec::new();
         let applies = |own: &&CustomFault| is_wanted(own) && (own.applies)(node, &self.topology);
-        for own in self.protocol.interventions().iter().filter(applies) {
+        for own in self.protocol.custom_faults().iter().filter(applies) {
             let mut combinations: Vec<Vec<u32>> = vec![Vec::new()];
             for values in own.arguments.iter().map(values) {
                 let extended = |given: &Vec<u32>| Vec::from_iter(values.iter().map(|it| [&given[..], &[*it]].concat()));

@@ -189,7 +189,7 @@ impl Recorder for Gathering {
 
     fn step(&mut self, step: Step, _nodes: &[Arc<dyn Node>]) {
         self.now = step.at;
-        if let StepKind::Strike(fault) = step.kind {
+        if let StepKind::Inject(fault) = step.kind {
             self.meets(fault);
         }
 
@@ -216,7 +216,7 @@ impl Recorder for Gathering {
     }
 
     /// The fault applies to the message just sent, which may now end twice. This leaks at most one entry per fault.
-    fn struck(&mut self, fault: FaultIndex) {
+    fn injected(&mut self, fault: FaultIndex) {
         self.meets(fault);
         if let Some(mut last) = self.messages.last_entry() {
             last.get_mut().1 += 1;

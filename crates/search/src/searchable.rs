@@ -10,5 +10,5 @@ pub fn searchable(link: Link) -> Read<Link> {
 
     let id = sandbox.protocol.id();
     let what = Text::new("a sandbox has no workload to check", "沙盒没有可供检查的测试用例");
-    Err(InputSlice::of(sandbox.entry.id).bad(what, say!("Use 1/{id} instead", "请改用 1/{id}")))
+    Err(InputSlice::of(sandbox.scenario_spec.id).bad(what, say!("Use 1/{id} instead", "请改用 1/{id}")))
 }

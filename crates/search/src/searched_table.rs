@@ -16,7 +16,7 @@ use faultline_text::{counted, grouped};
 /// Every cell, grouped by strategy.
 pub fn cells(comparison: &'static Comparison) -> impl Iterator<Item = (&'static ComparedStrategy, &'static Situation)> {
     let situations = comparison.searched.map_or(&[][..], |searched| searched.situations);
-    comparison.ways.iter().flat_map(move |strategy| situations.iter().map(move |situation| (strategy, situation)))
+    comparison.strategies.iter().flat_map(move |strategy| situations.iter().map(move |situation| (strategy, situation)))
 }
 
 /// What a cell asks. Any timer may fire at any moment, so no wait is long enough to be relied on. Clocks are frozen on
@@ -36,8 +36,7 @@ pub fn request(searched: &Searched, strategy: &ComparedStrategy, situation: &Sit
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Cell {
     /// Whether there is a counterexample; none if the search ended before it could tell.
-    #[doc(alias = "counterexamples")]
-    pub breaks: Option<bool>,
+    pub counterexamples: Option<bool>,
     pub states: u64,
     /// The result in one sentence.
     pub sentence: Text,
@@ -50,16 +49,16 @@ pub struct Cell {
 impl Cell {
     /// Of a search that has ended.
     pub fn of(searched: &Searched, report: &ModelCheckReport, catalogue: Catalogue) -> Cell {
-        let breaks = report.verdicts.first().and_then(|verdict| match verdict.judged {
+        let counterexamples = report.verdicts.first().and_then(|verdict| match verdict.summary {
             VerdictSummary::Violated(_) => Some(true),
             VerdictSummary::Holds => Some(false),
-            VerdictSummary::Seen(_) | VerdictSummary::NotSeen | VerdictSummary::NotJudged => None,
+            VerdictSummary::Seen(_) | VerdictSummary::NotSeen | VerdictSummary::Undecided => None,
         });
 
         let link = report.broken().and_then(|verdict| Some(verdict.opens.as_ref()?.link.clone()));
         let run = link.as_ref().and_then(|link| Link::read(link, catalogue).ok()).map(|link| Run::of(link.scenario));
         let lasting = run.and_then(|run| run.measures().into_iter().find(|measure| measure.id == searched.lasting));
-        Cell { breaks, states: report.states, sentence: report.sentence.clone(), link, lasting }
+        Cell { counterexamples, states: report.states, sentence: report.sentence.clone(), link, lasting }
     }
 
     /// The whole search, in one go.
@@ -79,7 +78,7 @@ impl Cell {
 
     /// In a few words.
     pub fn words(&self) -> Text {
-        match (self.breaks, self.lasting.as_ref().map(|measure| (measure.extent, measure.value))) {
+        match (self.counterexamples, self.lasting.as_ref().map(|measure| (measure.extent, measure.value))) {
             (None, _) => Text::new("undecided", "未判定"),
             (Some(false), _) => {
                 let states = counted(self.states, "state");

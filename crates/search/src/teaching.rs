@@ -29,7 +29,9 @@ pub(crate) fn headline(scenario: &Scenario, properties: &[&Property], catalogue:
     let weight = |property: &Property| match &scenario.about {
         Some(about) if about.property == property.id => usize::MAX,
         _ if mistakes(scenario).any(|(_, mistake)| mistake.breaks == Some(property.id)) => usize::MAX - 1,
-        _ => catalogue.scenarios_in(scenario.protocol).filter(|listed| listed.entry.about == property.id).count(),
+        _ => {
+            catalogue.scenarios_in(scenario.protocol).filter(|listed| listed.scenario_spec.about == property.id).count()
+        }
     };
     (0..properties.len()).rev().max_by_key(|index| weight(properties[*index]))
 }
@@ -40,7 +42,7 @@ pub(crate) fn recorded(scenario: &Scenario, catalogue: Catalogue) -> Vec<Recorde
     let recorded = |(parameter, mistake): (&Parameter, &Choice)| {
         let (_, listed) = SearchRequest::recorded(catalogue, scenario.protocol, parameter, mistake)?;
         let name = &mistake.name;
-        let id = listed.entry.id;
+        let id = listed.scenario_spec.id;
         let clause = say!(
             "the settings and faults that expose “{name}” in the scenario {id}",
             "场景 {id} 中让“{name:#}”暴露的配置和故障"
@@ -54,13 +56,12 @@ pub(crate) fn recorded(scenario: &Scenario, catalogue: Catalogue) -> Vec<Recorde
 /// timed fault injection keep to them, so that they demonstrate the mistake. The default search does not.
 pub(crate) fn operations(scenario: &Scenario) -> Option<Vec<&'static str>> {
     let protocol = scenario.protocol;
-    let demonstrates =
-        |entry: &&ScenarioSpec| mistakes(scenario).any(|(it, choice)| entry.parameters.contains(&(it.key, choice.key)));
-    let mut entries = protocol.entries().iter().filter(demonstrates).peekable();
+    let demonstrates = |scenario_spec: &&ScenarioSpec| {
+        mistakes(scenario).any(|(it, choice)| scenario_spec.parameters.contains(&(it.key, choice.key)))
+    };
+    let mut entries = protocol.scenarios().iter().filter(demonstrates).peekable();
     entries.peek()?;
 
-    let faults = entries.flat_map(|entry| Listed { protocol, entry }.scenario().faults);
-    Some(
-        faults.filter_map(|fault| if let Fault::Intervention { key, .. } = fault { Some(key) } else { None }).collect(),
-    )
+    let faults = entries.flat_map(|scenario_spec| Listed { protocol, scenario_spec }.scenario().faults);
+    Some(faults.filter_map(|fault| if let Fault::CustomFault { key, .. } = fault { Some(key) } else { None }).collect())
 }

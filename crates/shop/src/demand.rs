@@ -11,10 +11,10 @@ const RATE_SCALE: u64 = 10_000;
 
 impl Layout<'_> {
     /// A tier's capacity and offered load, before a run has admitted anything. In a sale, during the sale's second.
-    pub fn demand(self, part: TierKind) -> Usage {
+    pub fn demand(self, tier: TierKind) -> Usage {
         let mut scaled = [0; 4];
         for request in Request::ALL {
-            let halves: u64 = self.route(request).into_iter().map(|visit| self.halves(visit, part)).sum();
+            let halves: u64 = self.route(request).into_iter().map(|visit| self.halves(visit, tier)).sum();
             scaled[request.kind() as usize] += self.scaled_rate(request) * halves;
         }
         // Rounds the running total, so that rounding errors don't add up.
@@ -25,8 +25,8 @@ impl Layout<'_> {
             total += work;
             (total + unit / 2) / unit - before
         });
-        let capacity = u64::from(self.machines(part)) * u64::from(self.capacity(part));
-        Usage { part, capacity, offered, asked: [0; 4] }
+        let capacity = u64::from(self.machines(tier)) * u64::from(self.capacity(tier));
+        Usage { tier, capacity, offered, asked: [0; 4] }
     }
 
     /// The fraction of all requests that are of this type.
@@ -37,8 +37,8 @@ impl Layout<'_> {
 
     /// The work that a visit causes at a tier, in halves: each replica replays a write at half its cost.
     fn halves(self, visit: Visit, tier: TierKind) -> u64 {
-        let halves_per_unit = match (visit.part, tier) {
-            _ if visit.part == tier => HALVES,
+        let halves_per_unit = match (visit.tier, tier) {
+            _ if visit.tier == tier => HALVES,
             (TierKind::Database(written), TierKind::Copies(replicated)) if visit.writes && written == replicated => {
                 self.replicas_per_primary(tier).into()
             }

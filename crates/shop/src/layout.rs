@@ -79,8 +79,7 @@ pub enum TierKind {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Visit {
     /// The tier.
-    #[doc(alias = "tier")]
-    pub part: TierKind,
+    pub tier: TierKind,
     /// In the tier's own unit: requests, simple queries, reads, searches, messages.
     pub work: u32,
     /// Whether replicas must replay it.
@@ -163,8 +162,8 @@ impl Layout<'_> {
     pub fn route(self, request: Request) -> Vec<Visit> {
         let assumptions = &self.0.assumptions;
         let has = |technique| self.0.has(technique);
-        let visit = |part, work| Visit { part, work, writes: false };
-        let write = |data, work| Visit { part: self.database(data), work, writes: true };
+        let visit = |tier, work| Visit { tier, work, writes: false };
+        let write = |data, work| Visit { tier: self.database(data), work, writes: true };
         let goods = visit(self.servers(Data::Goods), 1);
         let orders = visit(self.servers(Data::Orders), 1);
         let cache = has(Technique::Cache).then_some(visit(TierKind::Cache, 1));

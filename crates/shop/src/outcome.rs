@@ -14,8 +14,7 @@ pub const SLOTS: usize = 240;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Limit {
     /// The tier.
-    #[doc(alias = "tier")]
-    pub part: TierKind,
+    pub tier: TierKind,
     pub rate: u64,
 }
 
@@ -37,8 +36,7 @@ pub enum Saturation {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Usage {
     /// The tier.
-    #[doc(alias = "tier")]
-    pub part: TierKind,
+    pub tier: TierKind,
     /// Of all its machines.
     pub capacity: u64,
     /// The offered load, by [`Kind::ALL`]: what it would receive if no tier in front of it were saturated.
@@ -92,11 +90,9 @@ pub enum Wait {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Outcome {
     /// The run's current time while it is in progress.
-    #[doc(alias = "in_progress")]
-    pub under_way: Option<Instant>,
+    pub in_progress: Option<Instant>,
     /// Each tier's usage; in a sale, during the sale's second.
-    #[doc(alias = "tiers")]
-    pub parts: Vec<Usage>,
+    pub tiers: Vec<Usage>,
     /// One per slot; `None` if no request arrived, or it is still pending.
     pub sample: Vec<Option<Wait>>,
     /// The arrival time of the first request that timed out.
@@ -112,18 +108,18 @@ pub struct Outcome {
 
 impl Outcome {
     pub(super) fn of(
-        parts: Vec<Usage>,
+        tiers: Vec<Usage>,
         arrivals: &[(Instant, Request)],
         waits: &[Option<Span>],
         timeout: Span,
-        under_way: Option<Instant>,
+        in_progress: Option<Instant>,
     ) -> Outcome {
-        let mut outcome = Outcome { under_way, parts, ..Outcome::default() };
+        let mut outcome = Outcome { in_progress, tiers, ..Outcome::default() };
         let mut answered = Histogram::default();
         for ((at, request), wait) in arrivals.iter().zip(waits) {
             let ended = match wait {
                 Some(wait) if *wait <= timeout => Some(Wait::Answered(*wait)),
-                _ => under_way.is_none_or(|now| now.since(*at) > timeout).then_some(Wait::GaveUp),
+                _ => in_progress.is_none_or(|now| now.since(*at) > timeout).then_some(Wait::GaveUp),
             };
             let slot = (at.as_micros() * SLOTS as u64 / LASTS.as_micros()) as usize;
             if outcome.sample.len() <= slot {
@@ -136,7 +132,7 @@ impl Outcome {
                     outcome.gave_up += 1;
                     outcome.buyers_gave_up += u32::from(request.is_of_the_sale());
                 }
-                Some(Wait::Answered(wait)) if under_way.is_none() => answered.add(wait.as_micros()),
+                Some(Wait::Answered(wait)) if in_progress.is_none() => answered.add(wait.as_micros()),
                 _ => {}
             }
         }
@@ -146,7 +142,7 @@ impl Outcome {
     }
 
     pub fn usage(&self, tier: TierKind) -> Option<&Usage> {
-        self.parts.iter().find(|usage| usage.part == tier)
+        self.tiers.iter().find(|usage| usage.tier == tier)
     }
 
     /// The tier with the highest utilisation, if it is overloaded.
@@ -157,6 +153,6 @@ impl Outcome {
     /// Ties go to the tier that requests reach first.
     pub(super) fn most_utilised(&self) -> Option<&Usage> {
         let weighted = |usage: &Usage, other: &Usage| u128::from(usage.offered_total()) * u128::from(other.capacity);
-        self.parts.iter().min_by(|one, other| weighted(other, one).cmp(&weighted(one, other)))
+        self.tiers.iter().min_by(|one, other| weighted(other, one).cmp(&weighted(one, other)))
     }
 }

@@ -53,8 +53,8 @@ impl Plan {
     /// The destination and message for that stop of a request's route.
     fn hop(&self, customer: u32, stop: u8) -> (NodeId, Message) {
         match self.visit(customer, stop) {
-            Some(visit) => (self.node(visit.part), Message::Job(Job::Serve { customer, stop })),
-            None => (CUSTOMERS, Message::Answer { customer }),
+            Some(visit) => (self.node(visit.tier), Message::Job(Job::Serve { customer, stop })),
+            None => (CUSTOMERS, Message::Response { customer }),
         }
     }
 }
@@ -76,8 +76,7 @@ pub enum Job {
 pub enum Message {
     Job(Job),
     /// The response.
-    #[doc(alias = "Response")]
-    Answer {
+    Response {
         customer: u32,
     },
 }
@@ -151,14 +150,14 @@ impl Role for Customers {
     }
 
     fn receive(&mut self, _from: NodeId, message: &Message, turn: &mut Turn<Self>) {
-        if let Message::Answer { customer } = *message {
+        if let Message::Response { customer } = *message {
             let (arrived, _) = self.plan.arrivals[customer as usize];
             self.waits[customer as usize] = Some(now(turn).since(arrived));
         }
     }
 
-    fn face(&self, _disk: &Diskless) -> NodeStatus {
-        NodeStatus { word: Text::NONE, mood: StatusKind::Idle }
+    fn status(&self, _disk: &Diskless) -> NodeStatus {
+        NodeStatus { word: Text::NONE, kind: StatusKind::Idle }
     }
 }
 
@@ -216,7 +215,7 @@ impl Tier {
 
     fn forward(&self, customer: u32, stop: u8, turn: &mut Turn<Self>) {
         let (plan, _) = &self.setup;
-        if let Some(Visit { part: TierKind::Database(data), writes: true, .. }) = plan.visit(customer, stop)
+        if let Some(Visit { tier: TierKind::Database(data), writes: true, .. }) = plan.visit(customer, stop)
             && plan.has_replicas
         {
             turn.send(plan.node(TierKind::Copies(data)), Message::Job(Job::Repeat { customer, stop }));
@@ -262,7 +261,7 @@ impl Role for Tier {
         self.schedule_next(turn);
     }
 
-    fn face(&self, _disk: &Diskless) -> NodeStatus {
-        NodeStatus { word: Text::NONE, mood: if self.is_full() { StatusKind::Busy } else { StatusKind::Idle } }
+    fn status(&self, _disk: &Diskless) -> NodeStatus {
+        NodeStatus { word: Text::NONE, kind: if self.is_full() { StatusKind::Busy } else { StatusKind::Idle } }
     }
 }

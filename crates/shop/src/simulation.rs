@@ -39,7 +39,7 @@ impl Simulation {
             Load::Steady(_) => 0..LASTS.as_micros(),
             Load::Sale => SALE_BEGINS.as_micros()..(SALE_BEGINS + SALE_LASTS).as_micros(),
         };
-        Simulation::of(design, counted, LASTS + Span::seconds(design.assumptions.patience.into()))
+        Simulation::of(design, counted, LASTS + Span::seconds(design.assumptions.timeout.into()))
     }
 
     /// A run from which [`Simulation::limit`] can be read: a light load, run until all its work is done.
@@ -70,7 +70,7 @@ impl Simulation {
         // The ranges of the assumptions bound a run.
         let limits = Limits { events_max: u32::MAX, ..Limits::default() };
         let driver = Driver::new(&Topology::of(nodes, at_once, Span::ZERO), SEED, &[], Instant::START + until, limits);
-        let timeout = Span::seconds(design.assumptions.patience.into());
+        let timeout = Span::seconds(design.assumptions.timeout.into());
         let demand = plan.tiers.iter().map(|machines| layout.demand(machines.tier)).collect();
         Simulation { plan, driver: driver.without_snapshots(), demand, timeout, is_over: false }
     }
@@ -102,7 +102,7 @@ impl Simulation {
         let requests = self.plan.arrivals.len() as u64;
         let limit = |(machines, work): (Machines, [u64; 4])| {
             let capacity = HALVES * u64::from(machines.count) * u64::from(machines.capacity);
-            Some(Limit { part: machines.tier, rate: (capacity * requests).checked_div(work.iter().sum())? })
+            Some(Limit { tier: machines.tier, rate: (capacity * requests).checked_div(work.iter().sum())? })
         };
         self.admitted_work().filter_map(limit).min_by_key(|limit| limit.rate)
     }

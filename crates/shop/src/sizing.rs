@@ -18,7 +18,7 @@ impl Findings {
     /// for a sale, which is a burst to absorb and not a load to size for.
     pub fn remedy(&self) -> Option<Remedy> {
         let bottleneck = self.strained_tier().filter(|_| self.design.load != Load::Sale)?;
-        scale_out(&self.design, bottleneck.part)
+        scale_out(&self.design, bottleneck.tier)
             .or_else(|| scale_up(&self.design, bottleneck).filter(|_| self.no_technique_helps()))
     }
 }
@@ -59,7 +59,7 @@ fn smallest(design: &Design, tier: TierKind) -> Option<Design> {
 }
 
 fn scale_up(current: &Design, bottleneck: &Usage) -> Option<Remedy> {
-    let tier = bottleneck.part;
+    let tier = bottleneck.tier;
     let (key, machine) = match tier {
         TierKind::Servers(_) => ("server", Text::new("server", "服务器")),
         TierKind::Cache => ("cache", Text::new("cache server", "缓存服务器")),

@@ -131,7 +131,7 @@ impl Findings {
 
     /// The run, once it is over.
     pub fn ended(&self) -> Option<&Outcome> {
-        self.outcome.as_ref().filter(|outcome| outcome.under_way.is_none())
+        self.outcome.as_ref().filter(|outcome| outcome.in_progress.is_none())
     }
 
     /// Whether the shop keeps up with its load; `None` until the run is over. A sale may overload a tier briefly, but the steady

@@ -146,7 +146,7 @@ impl Findings {
         match self.strained_tier() {
             Some(usage) if usage.is_full() => self.of_overload(usage, &load),
             Some(usage) => {
-                let name = usage.part.name();
+                let name = usage.tier.name();
                 let percent = usage.percent();
                 let warning = usage.saturation().warning();
                 say!(
@@ -179,7 +179,7 @@ impl Findings {
                     "前 {STOCK} 人抢购成功，其余请求返回“已售罄”。最大延迟{longest:#}。"
                 )
             }
-            Some(usage @ Usage { part: TierKind::Database(Data::All | Data::Goods), .. })
+            Some(usage @ Usage { tier: TierKind::Database(Data::All | Data::Goods), .. })
                 if !self.design.has(Technique::Queue)
                     && self.exceeded().is_none()
                     && usage.busiest() == Kind::Order
@@ -192,9 +192,9 @@ impl Findings {
                 )
             }
             Some(usage) => {
-                let name = usage.part.name();
+                let name = usage.tier.name();
                 let capacity = grouped(usage.capacity);
-                let unit = usage.part.unit();
+                let unit = usage.tier.unit();
                 say!(
                     "The bottleneck is the {name}, with a capacity of {capacity} {unit}. Timed-out requests: {timeouts}.",
                     "瓶颈是{name:#}：容量只有 {capacity} {unit:#}。{timeouts} 个请求超时。"
@@ -206,7 +206,7 @@ impl Findings {
             ),
         };
         let baseline = self.exceeded().map_or(Text::NONE, |limit| {
-            let name = limit.part.name();
+            let name = limit.tier.name();
             let rate = grouped(Load::Sale.rate().into());
             say!(
                 " Even the usual {rate} requests/s overload the {name}.",
@@ -220,11 +220,11 @@ impl Findings {
     }
 
     fn of_overload(&self, usage: &Usage, load: &Text) -> Text {
-        let name = usage.part.name();
-        let unit = usage.part.unit();
+        let name = usage.tier.name();
+        let unit = usage.tier.unit();
         let offered = grouped(usage.offered_total());
         let capacity = grouped(usage.capacity);
-        let cause = if usage.part.is_database() { self.main_cause(usage) } else { Text::NONE };
+        let cause = if usage.tier.is_database() { self.main_cause(usage) } else { Text::NONE };
         say!(
             "At {load} the bottleneck is the {name}: offered load {offered} {unit}, capacity {capacity}.{cause}",
             "{load:#}时瓶颈是{name:#}：需要 {offered} {unit:#}，容量只有 {capacity}。{cause:#}"
@@ -234,7 +234,7 @@ impl Findings {
     /// Which requests cause most of a database's load.
     fn main_cause(&self, usage: &Usage) -> Text {
         let kind = usage.busiest();
-        let is_replica = matches!(usage.part, TierKind::Copies(_));
+        let is_replica = matches!(usage.tier, TierKind::Copies(_));
         let most = usage.offered[kind as usize];
         let some = match grouped(most) {
             _ if most == usage.offered_total() => Text::new("All", "全是"),

@@ -217,7 +217,7 @@ impl Driver {
                     let is_dispatched = dispatch(world, plan, due, action, &mut recorder);
                     if is_dispatched {
                         plan.first.retain(|other| *other != index);
-                        recorder.struck(index);
+                        recorder.injected(index);
                     }
                 }
                 (_, Upcoming::Turn(_, action)) => {
@@ -231,7 +231,7 @@ impl Driver {
         }
 
         while let Some(fault) = world.picks.taken.pop() {
-            recorder.struck(fault);
+            recorder.injected(fault);
         }
 
         self.steps += recorder.steps;
@@ -395,8 +395,8 @@ impl Recorder for DigestRecorder<'_> {
         self.inner.step(step, nodes);
     }
 
-    fn struck(&mut self, fault: FaultIndex) {
-        self.inner.struck(fault);
+    fn injected(&mut self, fault: FaultIndex) {
+        self.inner.injected(fault);
     }
 
     /// An action without steps changed nothing: it went to a paused node's inbox, or was a fault that did not apply.
@@ -420,7 +420,7 @@ fn encoded(kind: StepKind) -> (u64, u64) {
         StepKind::Durable(record) => (4, u64::from(record)),
         StepKind::Disconnected(peer) => (5, u64::from(peer.0)),
         StepKind::Lose(message, loss) => (6, u64::from(message) << 8 | loss as u64),
-        StepKind::Strike(fault) => (7, u64::from(fault)),
+        StepKind::Inject(fault) => (7, u64::from(fault)),
         StepKind::Heal(fault) => (8, u64::from(fault)),
         StepKind::Send(message) => (9, u64::from(message)),
         StepKind::Write(record) => (10, u64::from(record)),

@@ -27,30 +27,26 @@ pub enum Fault {
     Crash {
         node: NodeId,
         /// The injection point.
-        #[doc(alias = "injection_point")]
-        place: InjectionPoint,
+        injection_point: InjectionPoint,
     },
     /// The machine loses power; of the writes not yet synced, only the first `kept` survive.
     PowerLoss {
         node: NodeId,
         /// The injection point.
-        #[doc(alias = "injection_point")]
-        place: InjectionPoint,
+        injection_point: InjectionPoint,
         kept: u32,
     },
     /// A node that is down restarts from its durable state.
     Restart {
         node: NodeId,
         /// The injection point.
-        #[doc(alias = "injection_point")]
-        place: InjectionPoint,
+        injection_point: InjectionPoint,
     },
     /// The process pauses, as in a GC pause, while other nodes and all clocks keep running.
     Pause {
         node: NodeId,
         /// The injection point.
-        #[doc(alias = "injection_point")]
-        place: InjectionPoint,
+        injection_point: InjectionPoint,
         lasting: Span,
     },
     /// Blocks traffic between groups, or with `one_way` only from the first group to the others. Nodes in no group stay
@@ -68,25 +64,21 @@ pub enum Fault {
     ClockJump {
         node: NodeId,
         /// The injection point.
-        #[doc(alias = "injection_point")]
-        place: InjectionPoint,
+        injection_point: InjectionPoint,
         by_micros: i64,
     },
     /// Clock drift: from here on, both clocks run fast (positive) or slow by this many parts per million.
     ClockRate {
         node: NodeId,
         /// The injection point.
-        #[doc(alias = "injection_point")]
-        place: InjectionPoint,
+        injection_point: InjectionPoint,
         error_ppm: i32,
     },
     /// A custom fault: a protocol-specific fault or operation, such as a failover or a key eviction.
-    #[doc(alias = "CustomFault")]
-    Intervention {
+    CustomFault {
         node: NodeId,
         /// The injection point.
-        #[doc(alias = "injection_point")]
-        place: InjectionPoint,
+        injection_point: InjectionPoint,
         key: &'static str,
         arguments: Vec<u32>,
     },
@@ -136,13 +128,13 @@ impl Fault {
 
     fn target(&self) -> Option<(NodeId, InjectionPoint)> {
         match self {
-            Fault::Crash { node, place }
-            | Fault::PowerLoss { node, place, .. }
-            | Fault::Restart { node, place }
-            | Fault::Pause { node, place, .. }
-            | Fault::ClockJump { node, place, .. }
-            | Fault::ClockRate { node, place, .. }
-            | Fault::Intervention { node, place, .. } => Some((*node, *place)),
+            Fault::Crash { node, injection_point }
+            | Fault::PowerLoss { node, injection_point, .. }
+            | Fault::Restart { node, injection_point }
+            | Fault::Pause { node, injection_point, .. }
+            | Fault::ClockJump { node, injection_point, .. }
+            | Fault::ClockRate { node, injection_point, .. }
+            | Fault::CustomFault { node, injection_point, .. } => Some((*node, *injection_point)),
             _ => None,
         }
     }
@@ -150,13 +142,13 @@ impl Fault {
     /// The node and the place of a fault that is injected at a node.
     pub fn target_mut(&mut self) -> Option<(&mut NodeId, &mut InjectionPoint)> {
         match self {
-            Fault::Crash { node, place }
-            | Fault::PowerLoss { node, place, .. }
-            | Fault::Restart { node, place }
-            | Fault::Pause { node, place, .. }
-            | Fault::ClockJump { node, place, .. }
-            | Fault::ClockRate { node, place, .. }
-            | Fault::Intervention { node, place, .. } => Some((node, place)),
+            Fault::Crash { node, injection_point }
+            | Fault::PowerLoss { node, injection_point, .. }
+            | Fault::Restart { node, injection_point }
+            | Fault::Pause { node, injection_point, .. }
+            | Fault::ClockJump { node, injection_point, .. }
+            | Fault::ClockRate { node, injection_point, .. }
+            | Fault::CustomFault { node, injection_point, .. } => Some((node, injection_point)),
             _ => None,
         }
     }

@@ -22,7 +22,7 @@ pub enum FaultKind {
     Reset,
     ClockJump,
     /// One of the protocol's own, such as a failover.
-    Intervention,
+    CustomFault,
     SlowLink,
     DiskStall,
     ClockRate,
@@ -52,7 +52,7 @@ impl FaultKind {
         FaultKind::OneWayPartition,
         FaultKind::Reset,
         FaultKind::ClockJump,
-        FaultKind::Intervention,
+        FaultKind::CustomFault,
     ];
 
     /// The kinds that a fault budget cannot name: their magnitude is continuous.
@@ -72,7 +72,7 @@ impl FaultKind {
             FaultKind::OneWayPartition => ("oneway", "one-way partition", "one-way partitions", "单向分区"),
             FaultKind::Reset => ("reset", "connection reset", "connection resets", "连接重置"),
             FaultKind::ClockJump => ("jump", "clock jump", "clock jumps", "时钟跳变"),
-            FaultKind::Intervention => ("do", "protocol-specific fault", "protocol-specific faults", "协议特有故障"),
+            FaultKind::CustomFault => ("do", "protocol-specific fault", "protocol-specific faults", "协议特有故障"),
             FaultKind::SlowLink => ("slow", "slow link", "slow links", "慢链路"),
             FaultKind::DiskStall => ("do.stall-disk", "disk stall", "disk stalls", "磁盘卡顿"),
             FaultKind::ClockRate => ("rate", "clock drift", "clock drift", "时钟漂移"),
@@ -115,7 +115,7 @@ impl FaultKind {
     /// The kind of a fault, if a fault budget can name it.
     pub fn of(fault: &Fault) -> Option<FaultKind> {
         match fault.kind()? {
-            FaultKind::DiskStall => Some(FaultKind::Intervention),
+            FaultKind::DiskStall => Some(FaultKind::CustomFault),
             kind => Some(kind).filter(|kind| FaultKind::ALL.contains(kind)),
         }
     }
@@ -136,8 +136,8 @@ impl Fault {
             Fault::Duplicate { .. } => FaultKind::Duplicate,
             Fault::Delay { .. } => FaultKind::Delay,
             Fault::ClockJump { .. } => FaultKind::ClockJump,
-            Fault::Intervention { key: STALL, .. } => FaultKind::DiskStall,
-            Fault::Intervention { .. } => FaultKind::Intervention,
+            Fault::CustomFault { key: STALL, .. } => FaultKind::DiskStall,
+            Fault::CustomFault { .. } => FaultKind::CustomFault,
             Fault::SlowLink { .. } => FaultKind::SlowLink,
             Fault::ClockRate { .. } => FaultKind::ClockRate,
             Fault::Choose { .. } if !self.is_free_choice() => FaultKind::Pause,
@@ -147,6 +147,6 @@ impl Fault {
 
     /// Whether it ends another fault.
     pub fn is_recovery(&self) -> bool {
-        matches!(self, Fault::Restart { .. } | Fault::Intervention { key: RESUME, .. })
+        matches!(self, Fault::Restart { .. } | Fault::CustomFault { key: RESUME, .. })
     }
 }

@@ -17,7 +17,7 @@ impl World {
                 let down = self.status(*node) == Status::Down;
                 if down {
                     self.runtimes[node.index()].status = Status::Running;
-                    self.step(*node, StepKind::Strike(index), recorder);
+                    self.step(*node, StepKind::Inject(index), recorder);
                     self.event_queue.insert(Due::plain(self.now, CLASS_START, *node, *node, 0), Action::Start(*node));
                     self.resend_resets(Some(*node));
                 }
@@ -29,7 +29,7 @@ impl World {
                     let runtime = &mut *self.runtimes[node.index()];
                     runtime.status = Status::Paused;
                     runtime.pauses.push(index);
-                    self.step(*node, StepKind::Strike(index), recorder);
+                    self.step(*node, StepKind::Inject(index), recorder);
                 }
                 up
             }
@@ -37,27 +37,27 @@ impl World {
                 self.network.cut(index, groups, *one_way);
                 self.time_out_sessions();
                 let first = groups.first().and_then(|group| group.first()).copied().unwrap_or(NodeId(0));
-                self.step(first, StepKind::Strike(index), recorder);
+                self.step(first, StepKind::Inject(index), recorder);
                 true
             }
             Fault::Reset { one, other, session: Some(session), .. } => {
                 let applies = self.can_reset(*one, *other) && self.reset_session(*one, *other, *session);
                 if applies {
-                    self.step(*one, StepKind::Strike(index), recorder);
+                    self.step(*one, StepKind::Inject(index), recorder);
                 }
                 applies
             }
             Fault::Reset { one, other, .. } => {
                 let applies = self.can_reset(*one, *other);
                 if applies {
-                    self.step(*one, StepKind::Strike(index), recorder);
+                    self.step(*one, StepKind::Inject(index), recorder);
                     self.break_connection(*one, *other, Closure::Reset, recorder);
                 }
                 applies
             }
             Fault::SlowLink { from, to, by, .. } => {
                 self.network.slow_down(index, *from, *to, *by);
-                self.step(*from, StepKind::Strike(index), recorder);
+                self.step(*from, StepKind::Inject(index), recorder);
                 true
             }
             Fault::ClockJump { node, by_micros, .. } => {
@@ -70,19 +70,19 @@ impl World {
                 self.reschedule_timers(*node);
                 self.clock_changed(index, *node, recorder)
             }
-            Fault::Intervention { node, key, arguments, .. } => {
+            Fault::CustomFault { node, key, arguments, .. } => {
                 let mut applied = false;
                 match *key {
                     disk::STALL => applied = self.stall_disk(*node),
                     disk::RESUME => applied = self.resume_disk(*node),
                     _ if self.status(*node) == Status::Paused => {}
                     _ => self.handle(*node, |process, now, effects| {
-                        applied = process.intervene(now, key, arguments, effects)
+                        applied = process.on_custom_fault(now, key, arguments, effects)
                     }),
                 }
 
                 if applied {
-                    self.step(*node, StepKind::Strike(index), recorder);
+                    self.step(*node, StepKind::Inject(index), recorder);
                 }
                 applied
             }
@@ -178,7 +178,7 @@ impl World {
         self.event_queue
             .retain(|due, action| due.node() != node || matches!(action, Action::Deliver(_) | Action::Break { .. }));
 
-        self.step(node, StepKind::Strike(index), recorder);
+        self.step(node, StepKind::Inject(index), recorder);
         self.lose_inbox(node, recorder);
         self.lose_detached(node, recorder);
         self.break_on_crash(node, is_powered_off, recorder);
@@ -187,7 +187,7 @@ impl World {
 
     fn clock_changed(&mut self, index: FaultIndex, node: NodeId, recorder: &mut dyn Recorder) -> bool {
         recorder.clock(self.now, node, &self.runtimes[node.index()].clock);
-        self.step(node, StepKind::Strike(index), recorder);
+        self.step(node, StepKind::Inject(index), recorder);
         true
     }
 

@@ -25,8 +25,7 @@ pub trait Node: Send + Sync {
         self.disconnected(now, peer, effects);
     }
     /// Applies a custom fault to the disk and the process. Returns whether it had any effect.
-    #[doc(alias = "custom_fault")]
-    fn intervene(&mut self, now: Now, key: &str, arguments: &[u32], effects: &mut Vec<Effect>) -> bool;
+    fn on_custom_fault(&mut self, now: Now, key: &str, arguments: &[u32], effects: &mut Vec<Effect>) -> bool;
     /// Appends a record to the log, not yet durable.
     fn write(&mut self, record: &dyn Payload);
     /// Makes the first `count` unsynced records durable and notifies the role.
@@ -103,8 +102,7 @@ pub trait Node: Send + Sync {
         None
     }
     /// The status label, or `None` while the node is down.
-    #[doc(alias = "status")]
-    fn face(&self) -> Option<NodeStatus>;
+    fn status(&self) -> Option<NodeStatus>;
     fn conditions(&self, now: LocalTime) -> Vec<Condition>;
     /// See [`Role::changed_conditions`].
     fn changed_conditions(&self, _changes: &mut ChangeReader) -> Option<Vec<Condition>> {
@@ -185,10 +183,10 @@ impl<R: Role> Node for Process<R> {
         }
     }
 
-    fn intervene(&mut self, now: Now, key: &str, arguments: &[u32], effects: &mut Vec<Effect>) -> bool {
-        let on_disk = self.durable.intervene(key, arguments);
+    fn on_custom_fault(&mut self, now: Now, key: &str, arguments: &[u32], effects: &mut Vec<Effect>) -> bool {
+        let on_disk = self.durable.on_custom_fault(key, arguments);
         let in_process = match &mut self.role {
-            Some(role) => role.intervene(key, arguments, &mut turn(now, &self.durable, effects)),
+            Some(role) => role.on_custom_fault(key, arguments, &mut turn(now, &self.durable, effects)),
             None => false,
         };
         on_disk || in_process
@@ -227,8 +225,8 @@ impl<R: Role> Node for Process<R> {
         hash_into(&(&self.role, &self.durable, &self.unsynced), hasher);
     }
 
-    fn face(&self) -> Option<NodeStatus> {
-        self.role.as_ref().map(|role| role.face(&self.durable))
+    fn status(&self) -> Option<NodeStatus> {
+        self.role.as_ref().map(|role| role.status(&self.durable))
     }
 
     fn conditions(&self, now: LocalTime) -> Vec<Condition> {

@@ -22,8 +22,7 @@ pub trait Recorder {
     /// A step was taken. The nodes are in their resulting state.
     fn step(&mut self, _step: Step, _nodes: &[Arc<dyn Node>]) {}
     /// A fault was injected into the message that was just sent.
-    #[doc(alias = "injected")]
-    fn struck(&mut self, _fault: FaultIndex) {}
+    fn injected(&mut self, _fault: FaultIndex) {}
     /// Shows a node after an event, at its local time. By default its conditions go to [`settled`](Recorder::settled).
     fn inspect(&mut self, event: EventIndex, node: NodeId, status: Status, process: &dyn Node, now: LocalTime) {
         self.settled(event, node, status, &|| process.conditions(now));
@@ -83,7 +82,7 @@ pub struct Recording<W: Watcher> {
 
 impl<W: Watcher> Recording<W> {
     pub fn new(nodes: usize, faults: usize, watcher: W) -> Recording<W> {
-        let trace = Trace { struck: vec![Vec::new(); faults], ..Trace::default() };
+        let trace = Trace { injected: vec![Vec::new(); faults], ..Trace::default() };
         let changes = vec![ChangeReader::default(); nodes];
         Recording { trace, watcher, open: vec![Vec::new(); nodes], changes, witnessed: Vec::new() }
     }
@@ -164,12 +163,12 @@ impl<W: Watcher> Recorder for Recording<W> {
             StepKind::Deliver(message) | StepKind::Lose(message, _) => {
                 self.trace.messages[message as usize].ends.push(index);
             }
-            StepKind::Strike(fault) | StepKind::Heal(fault) => self.trace.struck[usize::from(fault)].push(index),
+            StepKind::Inject(fault) | StepKind::Heal(fault) => self.trace.injected[usize::from(fault)].push(index),
             _ => {}
         }
 
         // These can change a node's status, or replace its logs.
-        if matches!(step.kind, StepKind::Start | StepKind::Strike(_) | StepKind::Heal(_)) {
+        if matches!(step.kind, StepKind::Start | StepKind::Inject(_) | StepKind::Heal(_)) {
             self.changes[step.node.index()] = ChangeReader::default();
         }
 
@@ -178,8 +177,8 @@ impl<W: Watcher> Recorder for Recording<W> {
         self.settle_witnessed();
     }
 
-    fn struck(&mut self, fault: FaultIndex) {
-        self.trace.struck[usize::from(fault)].push(self.trace.steps.len().saturating_sub(1) as StepIndex);
+    fn injected(&mut self, fault: FaultIndex) {
+        self.trace.injected[usize::from(fault)].push(self.trace.steps.len().saturating_sub(1) as StepIndex);
     }
 
     fn inspect(&mut self, event: EventIndex, node: NodeId, status: Status, process: &dyn Node, now: LocalTime) {

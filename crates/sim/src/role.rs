@@ -20,8 +20,7 @@ pub trait Durable: Clone + Default + Serialize + Send + Sync + 'static {
     fn apply(&mut self, record: &Self::Record);
     /// Applies a custom fault to the disk, such as losing a record, even while the node is down. Returns whether it
     /// had any effect.
-    #[doc(alias = "custom_fault")]
-    fn intervene(&mut self, _key: &str, _arguments: &[u32]) -> bool {
+    fn on_custom_fault(&mut self, _key: &str, _arguments: &[u32]) -> bool {
         false
     }
 }
@@ -90,14 +89,12 @@ pub trait Role: Clone + Serialize + Send + Sync + Sized + 'static {
     /// Called when the connection to `peer` breaks. Its in-flight messages are lost.
     fn disconnected(&mut self, _peer: NodeId, _turn: &mut Turn<Self>) {}
     /// Handles one of the protocol's custom faults. Returns whether it had any effect.
-    #[doc(alias = "custom_fault")]
-    fn intervene(&mut self, _key: &str, _arguments: &[u32], _turn: &mut Turn<Self>) -> bool {
+    fn on_custom_fault(&mut self, _key: &str, _arguments: &[u32], _turn: &mut Turn<Self>) -> bool {
         false
     }
 
     /// The node's status label.
-    #[doc(alias = "status")]
-    fn face(&self, disk: &Self::Durable) -> NodeStatus;
+    fn status(&self, disk: &Self::Durable) -> NodeStatus;
     /// The active conditions, without duplicates: locks held, waits and in-doubt transactions.
     fn conditions(&self, _disk: &Self::Durable, _now: LocalTime) -> Vec<Condition> {
         Vec::new()

@@ -41,13 +41,12 @@ pub enum StatusKind {
 pub struct NodeStatus {
     pub word: Text,
     /// The kind of status.
-    #[doc(alias = "kind")]
-    pub mood: StatusKind,
+    pub kind: StatusKind,
 }
 
 impl NodeStatus {
     pub const fn new(en: &'static str, zh: &'static str, kind: StatusKind) -> NodeStatus {
-        NodeStatus { word: Text::new(en, zh), mood: kind }
+        NodeStatus { word: Text::new(en, zh), kind }
     }
 }
 
@@ -172,8 +171,7 @@ pub struct ConservedSum {
     pub expected: i64,
     pub now: i64,
     /// Whether a transaction is in progress: decided at one database and not yet at another.
-    #[doc(alias = "in_progress")]
-    pub under_way: bool,
+    pub in_progress: bool,
     /// An optional breakdown. The amounts add up to `now`.
     pub parts: Vec<SumPart>,
 }
@@ -234,8 +232,7 @@ pub struct Queue {
     pub title: Text,
     pub lock: LockState,
     /// The stale holders: clients that wrongly believe that they hold the lock, oldest first.
-    #[doc(alias = "stale_holders")]
-    pub believers: Vec<StaleHolder>,
+    pub stale_holders: Vec<StaleHolder>,
     /// In grant order if the lock is fair, otherwise in arrival order.
     pub waiters: Vec<Waiter>,
     /// Each server's grant, for quorum locks such as Redlock. Otherwise empty.
@@ -247,7 +244,7 @@ pub struct Queue {
 impl Queue {
     /// A queue without stale holders, grants or writes.
     pub fn of(title: Text, lock: LockState, waiters: Vec<Waiter>) -> Queue {
-        Queue { title, lock, believers: Vec::new(), waiters, grants: Vec::new(), writes: Vec::new() }
+        Queue { title, lock, stale_holders: Vec::new(), waiters, grants: Vec::new(), writes: Vec::new() }
     }
 }
 
@@ -352,8 +349,7 @@ pub struct ResourceWrite {
     /// Whether the resource accepted it.
     pub accepted: bool,
     /// The status.
-    #[doc(alias = "status")]
-    pub standing: WriterStatus,
+    pub status: WriterStatus,
 }
 
 /// The writer's lock status when its write arrived.
@@ -389,6 +385,5 @@ pub struct QueuedMessage {
     pub name: String,
     pub state: Text,
     /// The kind of status.
-    #[doc(alias = "kind")]
-    pub mood: StatusKind,
+    pub kind: StatusKind,
 }

@@ -63,8 +63,7 @@ pub enum StepKind {
     /// Event: a message is lost (the step's node is the one that would have received it).
     Lose(MessageIndex, Loss),
     /// Event: a fault is injected. A partition is recorded at its first node.
-    #[doc(alias = "Inject")]
-    Strike(FaultIndex),
+    Inject(FaultIndex),
     /// Event: a pause, partition or slow link ends.
     Heal(FaultIndex),
     /// Effect: a message is sent.
@@ -164,8 +163,7 @@ pub struct Trace {
     pub locals: Vec<Local>,
     pub stretches: Vec<Stretch>,
     /// The steps of each injected fault, by fault index. A fault without steps did not apply.
-    #[doc(alias = "injected")]
-    pub struck: Vec<Vec<StepIndex>>,
+    pub injected: Vec<Vec<StepIndex>>,
     /// Clock changes caused by faults: a node's clock from the given instant on.
     pub clocks: Vec<(Instant, NodeId, Clock)>,
 }
@@ -222,7 +220,7 @@ impl Trace {
 
     /// Whether the fault had any effect.
     pub fn applied(&self, fault: FaultIndex) -> bool {
-        self.struck.get(usize::from(fault)).is_some_and(|steps| !steps.is_empty())
+        self.injected.get(usize::from(fault)).is_some_and(|steps| !steps.is_empty())
     }
 
     /// The instant of the last step.

@@ -232,13 +232,13 @@ impl World {
         // The recorder attributes a message fault to the latest step, so these must follow the send.
         if let Some((fault, after)) = duplicate {
             self.event_queue.insert(Due::message(due + after, &name, 1), Action::Deliver(index));
-            recorder.struck(fault);
+            recorder.injected(fault);
         }
         for (fault, _) in &message_faults.delayed {
-            recorder.struck(*fault);
+            recorder.injected(*fault);
         }
         if let Some(fault) = message_faults.dropped.filter(|_| !connected) {
-            recorder.struck(fault);
+            recorder.injected(fault);
         }
     }
 }

@@ -26,8 +26,7 @@ pub enum TimerRule {
     ///
     /// This is a timing assumption, not a sound reduction: it misses a timeout that fires while a message can still be
     /// delivered or an fsync can complete.
-    #[doc(alias = "WhenIdle")]
-    Patient,
+    WhenIdle,
     /// At any time, as in the asynchronous model. Clocks are frozen, so leases and TTLs never expire.
     Any,
 }
@@ -56,7 +55,7 @@ pub(super) fn choose_among(enabled: impl Iterator<Item = (Instant, Action)> + Cl
 
 /// Whether an action happens only when nothing else can. A blocked connection breaks by timeout, so it counts as a timer.
 pub(super) fn waits(action: Action, rule: TimerRule) -> bool {
-    rule == TimerRule::Patient && matches!(action, Action::Fire { .. } | Action::Break { .. })
+    rule == TimerRule::WhenIdle && matches!(action, Action::Fire { .. } | Action::Break { .. })
 }
 
 impl World {
@@ -73,7 +72,7 @@ impl World {
         if !matches!(action, Action::Start(_)) {
             self.now = self.now.max(AFTER_START);
         }
-        if rule == TimerRule::Patient
+        if rule == TimerRule::WhenIdle
             && let Some(due) = self.fires_at(action)
         {
             self.now = self.now.max(due);
@@ -130,8 +129,8 @@ impl World {
     pub fn crash_now(&mut self, node: NodeId, kept: Option<u32>, recorder: &mut dyn Recorder) {
         let point = InjectionPoint::At(self.now);
         let fault = match kept {
-            None => Fault::Crash { node, place: point },
-            Some(kept) => Fault::PowerLoss { node, place: point, kept },
+            None => Fault::Crash { node, injection_point: point },
+            Some(kept) => Fault::PowerLoss { node, injection_point: point, kept },
         };
         self.inject(NO_FAULT, &fault, recorder);
     }
@@ -139,18 +138,18 @@ impl World {
     /// Schedules the restart of a node that is down.
     pub fn restart_now(&mut self, node: NodeId, recorder: &mut dyn Recorder) {
         self.now = self.now.max(AFTER_START);
-        self.inject(NO_FAULT, &Fault::Restart { node, place: InjectionPoint::At(self.now) }, recorder);
+        self.inject(NO_FAULT, &Fault::Restart { node, injection_point: InjectionPoint::At(self.now) }, recorder);
     }
 
     /// Pauses the node. Its pending effects wait until it resumes.
     pub fn pause_now(&mut self, node: NodeId, recorder: &mut dyn Recorder) {
-        let pause = Fault::Pause { node, place: InjectionPoint::At(self.now), lasting: Span::ZERO };
+        let pause = Fault::Pause { node, injection_point: InjectionPoint::At(self.now), lasting: Span::ZERO };
         self.inject(NO_FAULT, &pause, recorder);
     }
 
     /// Resumes a paused node and applies its pending effects.
     pub fn wake_now(&mut self, node: NodeId, recorder: &mut dyn Recorder) {
-        let pause = Fault::Pause { node, place: InjectionPoint::At(self.now), lasting: Span::ZERO };
+        let pause = Fault::Pause { node, injection_point: InjectionPoint::At(self.now), lasting: Span::ZERO };
         self.end(NO_FAULT, &pause, recorder);
         self.perform_all(recorder);
     }
@@ -176,7 +175,7 @@ impl World {
         recorder: &mut dyn Recorder,
     ) -> bool {
         let point = InjectionPoint::At(self.now);
-        let fault = Fault::Intervention { node, place: point, key, arguments: arguments.to_vec() };
+        let fault = Fault::CustomFault { node, injection_point: point, key, arguments: arguments.to_vec() };
         let applied = self.inject(NO_FAULT, &fault, recorder);
         self.perform_all(recorder);
         applied

@@ -13,7 +13,7 @@ const DESKTOP_PX: (f64, f64) = (862.0, 340.0);
 
 fn opened(link: &str, edition: Edition) -> PlayerState {
     let browser = Browser { language: edition.language, theme: Theme::Auto, still: true, framed: false };
-    address::first(link, browser).bench
+    address::first(link, browser).player
 }
 
 pub(crate) fn front_sandbox(edition: Edition) -> Markup {

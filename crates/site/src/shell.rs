@@ -34,7 +34,7 @@ impl Shell {
             let (name, needs) = chunk.split_at(chunk.find('+').unwrap_or(chunk.len()));
             let protocol = catalogue.0.iter().find(|protocol| protocol.folder() == name);
             match protocol {
-                Some(protocol) => format!("{}:{}{needs}", protocol.id(), protocol.entries().len()),
+                Some(protocol) => format!("{}:{}{needs}", protocol.id(), protocol.scenarios().len()),
                 None => chunk.to_owned(),
             }
         };

@@ -30,7 +30,7 @@ pub fn write_with(
     let write_scenario = |listed: Listed| {
         let run = Run::of(listed.scenario());
         prepare(listed, &run).map_err(Failure::Input)?;
-        if catalogue.opening().is_some_and(|opening| opening.entry.id == listed.entry.id) {
+        if catalogue.opening().is_some_and(|opening| opening.scenario_spec.id == listed.scenario_spec.id) {
             site.front()?;
         }
         site.scenario(listed, &run).map(|files| (files, run))
@@ -40,7 +40,7 @@ pub fn write_with(
     let is_cited = |listed: &Listed| CHAPTERS.iter().any(|chapter| chapters::cites(chapter, *listed));
     let (cited, others): (Vec<Listed>, Vec<Listed>) = catalogue.scenarios().partition(is_cited);
     let cited = parallel::map(&cited, |&listed| {
-        write_scenario(listed).map(|(files, run)| (files, (listed.entry.id, Thumbnail::of(&run))))
+        write_scenario(listed).map(|(files, run)| (files, (listed.scenario_spec.id, Thumbnail::of(&run))))
     })?;
     let (cited_files, thumbnails): (Vec<usize>, BTreeMap<_, _>) = cited.into_iter().unzip();
 
@@ -78,7 +78,7 @@ pub fn write_page(catalogue: Catalogue, folder: &Path, page: &str) -> Result<Str
             let found = CHAPTERS.iter().enumerate().find(|(_, chapter)| chapter.id == id);
             let (index, chapter) = found.ok_or_else(|| unknown("no chapter has this ID"))?;
             let cited = catalogue.scenarios().filter(|listed| chapters::cites(chapter, *listed));
-            let thumbnail = |listed: Listed| (listed.entry.id, Thumbnail::of(&Run::of(listed.scenario())));
+            let thumbnail = |listed: Listed| (listed.scenario_spec.id, Thumbnail::of(&Run::of(listed.scenario())));
             open()?.chapter(index, &cited.map(thumbnail).collect())?
         }
         _ => return Err(unknown("expected index, course, interview, learn/<chapter id> or s/<scenario id>")),

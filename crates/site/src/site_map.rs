@@ -15,7 +15,7 @@ pub(crate) fn site_map(catalogue: Catalogue, base: &str) -> String {
         urlset xmlns="http://www.sitemaps.org/schemas/sitemap/0.9" xmlns:xhtml="http://www.w3.org/1999/xhtml" {
             "\n" url { loc { (base) } } "\n"
             @for listed in catalogue.scenarios() {
-                @let url = format!("{base}{SCENARIOS}/{}/", listed.entry.id);
+                @let url = format!("{base}{SCENARIOS}/{}/", listed.scenario_spec.id);
                 @for edition in EDITIONS {
                     url {
                         loc { (url) (edition.under) }

@@ -63,7 +63,7 @@ fn the_index_is_idempotent() {
     write_page(ALL, &built.0, "index").unwrap();
     let index = built.read("index.html");
     assert_eq!(index.matches("class=\"app first-frame\"").count(), 2);
-    let count = ALL.protocol("redis-lock").unwrap().entries().len();
+    let count = ALL.protocol("redis-lock").unwrap().scenarios().len();
     assert!(index.contains(&format!("content=\"linked redis-lock:{count}+0\"")), "{index}");
     assert_eq!(built.read("first.css"), SHEETS);
     write_page(ALL, &built.0, "index").unwrap();

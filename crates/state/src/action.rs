@@ -88,8 +88,7 @@ pub enum Action {
     /// Shows another design of the shop.
     Design(Shared<Design>),
     /// Opens or closes the list of all actions.
-    #[doc(alias = "ActionList")]
-    Sheet(bool),
+    ActionList(bool),
     /// Opens or closes the legend.
     Legend(bool),
     /// On touch screens, dragging injects faults only while this is on.
@@ -142,11 +141,9 @@ pub enum Move {
     Next,
     Previous,
     /// To the next key event.
-    #[doc(alias = "NextKeyEvent")]
-    NextBeat,
+    NextKeyEvent,
     /// To the previous key event.
-    #[doc(alias = "PreviousKeyEvent")]
-    PreviousBeat,
+    PreviousKeyEvent,
     First,
     Last,
     /// Moves the selection one lane up or down; the playhead stays.

@@ -16,12 +16,12 @@ const TARGETS_MAX: usize = 4;
 impl State {
     /// The picture on the screen.
     pub fn diagram(&self) -> Diagram {
-        let player = &self.bench;
-        if self.place == Route::Front {
+        let player = &self.player;
+        if self.route == Route::Front {
             return Diagram::Live;
         }
         // The list of next events needs the messages in flight.
-        if self.place != Route::Scenario || player.choosing.is_some() {
+        if self.route != Route::Scenario || player.choosing.is_some() {
             return Diagram::Timeline;
         }
         self.chosen_diagram()
@@ -29,8 +29,8 @@ impl State {
 
     /// The picture that a link to this run names.
     pub fn chosen_diagram(&self) -> Diagram {
-        let player = &self.bench;
-        if player.beside.as_ref().is_some_and(|saved| saved.is_compared) {
+        let player = &self.player;
+        if player.saved_run.as_ref().is_some_and(|saved| saved.is_compared) {
             return Diagram::Pair;
         }
 
@@ -47,7 +47,7 @@ impl State {
 
     /// Whether a host switches between this run and another. The ending is then the point, and no secret.
     pub fn is_one_of_two(&self) -> bool {
-        self.frame.only.is_some() && self.picture == Some(Diagram::Steps) && self.bench.compared.is_some()
+        self.frame.only.is_some() && self.picture == Some(Diagram::Steps) && self.player.compared.is_some()
     }
 
     /// Whether the figure is as tall as it needs, and the page scrolls. Frames, slides and a search's result fix its height.
@@ -58,8 +58,9 @@ impl State {
 
     /// Whether the page is laid out for reading: a whole figure, with its title and a few actions beside it.
     pub fn is_document(&self) -> bool {
-        let player = &self.bench;
-        let is_workspace = player.run.scenario.own_source().is_some() || player.is_sandbox() || player.beside.is_some();
+        let player = &self.player;
+        let is_workspace =
+            player.run.scenario.own_source().is_some() || player.is_sandbox() || player.saved_run.is_some();
         self.is_figure_whole() && !is_workspace
     }
 
@@ -71,7 +72,7 @@ impl State {
 
     /// Live plays as soon as it is shown. It is paced differently, so leaving it pauses.
     pub(crate) fn switch_to(&mut self, picture: Diagram) {
-        let player = &mut self.bench;
+        let player = &mut self.player;
         let is_resting = !player.touched && !player.playing;
         player.leave();
         player.history.is_demonstration &= picture == Diagram::Live;
@@ -81,8 +82,8 @@ impl State {
         }
         if picture != Diagram::Pair {
             player.section = player.section.filter(|section| *section != Section::Compare);
-            if let Some(saved) = &player.beside {
-                player.beside = Some(saved.comparing(false));
+            if let Some(saved) = &player.saved_run {
+                player.saved_run = Some(saved.comparing(false));
             }
         } else if player.run.scenario.values.figure_edits().is_some() {
             figure::pair_with_annotated_run(player);
@@ -91,7 +92,7 @@ impl State {
         self.picture = Some(picture);
         self.prefer(self.preference(picture));
 
-        let player = &mut self.bench;
+        let player = &mut self.player;
         if !player.is_live() {
             return;
         }
@@ -108,59 +109,59 @@ impl State {
     /// What switching to a picture says about other runs. Going back to the one that suits this run clears the preference,
     /// and so does a look at its subject. Playing with a system says nothing, nor does a comparison.
     pub fn preference(&self, picture: Diagram) -> Option<Diagram> {
-        if [picture, self.bench.suited_picture].contains(&Diagram::Live) || picture == Diagram::Pair {
+        if [picture, self.player.suited_picture].contains(&Diagram::Live) || picture == Diagram::Pair {
             return self.preferred_picture;
         }
-        Some(picture).filter(|picture| ![self.bench.suited_picture, Diagram::Subject].contains(picture))
+        Some(picture).filter(|picture| ![self.player.suited_picture, Diagram::Subject].contains(picture))
     }
 
     /// Comparisons and the list of next events replace Live for as long as they last.
     pub(crate) fn follow_live(&mut self) {
-        if (self.diagram() == Diagram::Live) != self.bench.is_live() {
+        if (self.diagram() == Diagram::Live) != self.player.is_live() {
             self.follow_picture();
         }
     }
 
     /// Each picture has its own resting event. A playhead that the user has placed stays.
     pub(crate) fn follow_picture(&mut self) {
-        let is_resting = !self.bench.touched && !self.bench.playing && self.bench.is_played();
-        self.bench.picture = self.diagram();
+        let is_resting = !self.player.touched && !self.player.playing && self.player.is_played();
+        self.player.picture = self.diagram();
         // An embed that has shown Live keeps its height, and a switch that leads back.
-        if self.frame.embedded && self.bench.is_live() {
-            self.bench.suited_picture = Diagram::Live;
+        if self.frame.embedded && self.player.is_live() {
+            self.player.suited_picture = Diagram::Live;
         }
-        if self.bench.is_sandbox() {
-            self.bench.rescale(self.bench.axis.scale());
+        if self.player.is_sandbox() {
+            self.player.rescale(self.player.axis.scale());
         }
         if is_resting {
-            self.bench.rest();
+            self.player.rest();
         }
     }
 
     /// The events at which stepping and playback stop, in ascending order.
     pub fn stops(&self) -> &[EventIndex] {
         match self.diagram() {
-            Diagram::Live if self.bench.is_sandbox() => &[],
-            Diagram::Timeline | Diagram::Live => &self.bench.run.story().steps,
-            _ => &self.bench.outline().steps,
+            Diagram::Live if self.player.is_sandbox() => &[],
+            Diagram::Timeline | Diagram::Live => &self.player.run.story().steps,
+            _ => &self.player.outline().steps,
         }
     }
 
     /// The first stop after the playhead.
     pub fn next_stop(&self) -> Option<EventIndex> {
-        self.stops().iter().copied().find(|stop| *stop > self.bench.cursor)
+        self.stops().iter().copied().find(|stop| *stop > self.player.cursor)
     }
 
     /// The last stop before the playhead.
     pub fn previous_stop(&self) -> Option<EventIndex> {
-        self.stops().iter().copied().rfind(|stop| *stop < self.bench.cursor)
+        self.stops().iter().copied().rfind(|stop| *stop < self.player.cursor)
     }
 }
 
 impl PlayerState {
     /// The run that a pair shows beside this one.
     pub fn other_run(&self) -> Option<&Run> {
-        match (&self.compared, &self.beside) {
+        match (&self.compared, &self.saved_run) {
             (Some(compared), _) => Some(compared),
             _ if self.is_sandbox() => None,
             (None, Some(saved)) => self.run.nearest_passing().or(Some(&saved.run)),
@@ -170,7 +171,7 @@ impl PlayerState {
 
     /// Whether the page offers the pair. A catalogue scenario offers its fixes instead.
     pub fn has_pair(&self) -> bool {
-        let is_own = self.compared.is_some() || self.beside.is_some() || self.run.scenario.own_source().is_some();
+        let is_own = self.compared.is_some() || self.saved_run.is_some() || self.run.scenario.own_source().is_some();
         self.run.origin().is_some() || (is_own && self.other_run().is_some())
     }
 

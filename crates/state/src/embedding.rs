@@ -25,9 +25,9 @@ pub enum Order {
 
 /// Whether playback reached its end.
 pub fn has_played(state: &State) -> bool {
-    let player = &state.bench;
+    let player = &state.player;
     let rests = !player.touched && player.is_played();
-    state.place == Route::Scenario
+    state.route == Route::Scenario
         && !player.playing
         && !player.is_endless()
         && (rests || player.cursor >= player.plays_to())
@@ -39,20 +39,20 @@ impl State {
         match order {
             // The reply is sent elsewhere.
             Order::Hello | Order::Poster => {}
-            Order::Play(_) if self.place != Route::Scenario => {}
+            Order::Play(_) if self.route != Route::Scenario => {}
             Order::Play(range) => self.play(*range),
-            Order::Pause => self.bench.pause(),
+            Order::Pause => self.player.pause(),
             Order::Seek(at) => {
-                self.bench.run_to(Some(at.instant));
-                self.obey(&Order::SeekEvent(at.event(&self.bench.run.trace)));
-                self.bench.placed = Some(*at);
+                self.player.run_to(Some(at.instant));
+                self.obey(&Order::SeekEvent(at.event(&self.player.run.trace)));
+                self.player.placed = Some(*at);
             }
             Order::SeekEvent(event) => {
-                self.bench.touch();
-                self.bench.playing = false;
-                self.bench.glide(*event);
+                self.player.touch();
+                self.player.playing = false;
+                self.player.glide(*event);
                 if self.frame.only.is_some() && self.diagram() == Diagram::Steps {
-                    self.bench.narrate();
+                    self.player.narrate();
                 }
             }
             Order::Load(link) => *self = address::visit(self, link),
@@ -63,7 +63,7 @@ impl State {
 
     /// Resumes playback, or restarts it if requested or finished.
     fn play(&mut self, range: Range) {
-        let player = &mut self.bench;
+        let player = &mut self.player;
         if range != Range::default() {
             player.range = range;
             player.run_to(range.from.max(range.to));
@@ -75,17 +75,17 @@ impl State {
     /// Restores a reader's run and playhead on top of the author's run.
     fn restore_reader_run(&mut self, link: &str) {
         let Ok(link) = Link::read(link, address::CATALOGUE) else { return };
-        if self.place != Route::Scenario {
+        if self.route != Route::Scenario {
             return;
         }
-        if link.scenario != self.bench.run.scenario {
+        if link.scenario != self.player.run.scenario {
             self.put(link.scenario, words::READERS_RUN);
         }
-        self.bench.touch();
-        self.bench.playing = false;
-        self.bench.range = link.play.unwrap_or_default();
+        self.player.touch();
+        self.player.playing = false;
+        self.player.range = link.play.unwrap_or_default();
         if let Some(at) = link.at {
-            self.bench.pause_at(at);
+            self.player.pause_at(at);
         }
     }
 }

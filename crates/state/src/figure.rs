@@ -24,8 +24,8 @@ pub fn changing(state: &State, changes: &[FigureEdit]) -> Result<Action, Text> {
 /// After an action that has carried the edits over to other runs, binds the claims that have no run yet to those that they
 /// have left. A link of version 1 has such claims.
 pub(crate) fn bind_claims(before: &State, state: &mut State) {
-    let player = &before.bench;
-    let has_left = player.run.scenario != state.bench.run.scenario || player.compared != state.bench.compared;
+    let player = &before.player;
+    let has_left = player.run.scenario != state.player.run.scenario || player.compared != state.player.compared;
     let Some(encoded) = before.encoded_edits().filter(|edits| has_left && state.encoded_edits() == Some(edits)) else {
         return;
     };
@@ -34,7 +34,7 @@ pub(crate) fn bind_claims(before: &State, state: &mut State) {
     if state.hidden_edits.is_some() {
         state.hidden_edits = Some(bound);
     } else {
-        state.bench.redraw(Some(bound));
+        state.player.redraw(Some(bound));
     }
 }
 
@@ -92,7 +92,7 @@ pub fn fails(run: &Run) -> bool {
 /// Replaces the edits, as a change that can be undone.
 pub(crate) fn replace(state: &mut State, encoded: Option<Arc<str>>) {
     // While a search is open, the address is that of its design, and would not hold the edits of a counterexample.
-    if state.bench.beside.is_some() || !state.bench.kept.is_empty() {
+    if state.player.saved_run.is_some() || !state.player.kept.is_empty() {
         state.picture = Some(state.chosen_diagram());
         saved_run::keep(state);
         state.inquiry = None;
@@ -101,17 +101,17 @@ pub(crate) fn replace(state: &mut State, encoded: Option<Arc<str>>) {
     // After a reset, the browser's history is the only place that keeps the edits across a reload.
     state.visits += u32::from(encoded.is_none());
     let past = state.past(words::EDIT_FIGURE);
-    state.bench.history.edited(past);
-    state.bench.redraw(encoded);
+    state.player.history.edited(past);
+    state.player.redraw(encoded);
 }
 
 /// Shows the unedited figure, or the edited one again. Neither is an edit.
 pub(crate) fn hide_edits(state: &mut State, hides: bool) {
     if hides {
-        state.hidden_edits = state.bench.run.scenario.values.figure_edits().cloned();
-        state.bench.redraw(None);
+        state.hidden_edits = state.player.run.scenario.values.figure_edits().cloned();
+        state.player.redraw(None);
     } else if let Some(edits) = state.hidden_edits.take() {
-        state.bench.redraw(Some(edits));
+        state.player.redraw(Some(edits));
     }
 }
 

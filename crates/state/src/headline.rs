@@ -8,21 +8,18 @@ use faultline_text::{Text, say};
 /// One property's verdict, as a sign and a sentence.
 pub struct Line<'a> {
     /// The result of the check.
-    #[doc(alias = "result")]
-    pub judged: &'a PropertyVerdict,
+    pub result: &'a PropertyVerdict,
     /// The status.
-    #[doc(alias = "status")]
-    pub standing: PropertyStatus,
+    pub status: PropertyStatus,
     /// The text that describes it.
-    #[doc(alias = "text")]
-    pub says: &'static Text,
+    pub text: &'static Text,
 }
 
 impl Line<'_> {
     /// The CSS classes and the second line of its chip. `is_upcoming` says that the playhead has not reached it yet.
     pub fn detail(&self, run: &Run, is_upcoming: bool) -> (&'static str, Text) {
-        let at = instant(run.trace.event(decided_at(run, self.judged)).at);
-        match self.standing {
+        let at = instant(run.trace.event(decided_at(run, self.result)).at);
+        match self.status {
             PropertyStatus::Violated if is_upcoming => {
                 ("is-violated upcoming", say!("Upcoming at {at}", "将在 {at} 发生"))
             }
@@ -48,21 +45,21 @@ impl Headline<'_> {
     /// None if no property is checked.
     pub fn of(run: &Run) -> Option<Headline<'_>> {
         let line = |result| {
-            let (status, says) = outcome(run, result);
-            Line { judged: result, standing: status, says }
+            let (status, text) = outcome(run, result);
+            Line { result, status, text }
         };
         let asked = line(run.asked()?);
-        let others = run.verdicts.iter().filter(|other| other.property.id != asked.judged.property.id && fails(other));
-        let worst = others.clone().map(line).min_by_key(|other| other.standing);
-        let also = worst.filter(|worst| worst.standing < asked.standing);
+        let others = run.verdicts.iter().filter(|other| other.property.id != asked.result.property.id && fails(other));
+        let worst = others.clone().map(line).min_by_key(|other| other.status);
+        let also = worst.filter(|worst| worst.status < asked.status);
         Some(Headline { more: others.count() - usize::from(also.is_some()), asked, also })
     }
 }
 
 /// A sentence about a failure that is worse than the figure's closing row, if that row omits it.
 pub fn unstated(run: &Run) -> Option<Text> {
-    let also = Headline::of(run)?.also.filter(|also| !run.outline().states(run, also.judged.property))?;
-    let says = also.says;
+    let also = Headline::of(run)?.also.filter(|also| !run.outline().states(run, also.result.property))?;
+    let says = also.text;
     Some(say!("Also in this run: {says}.", "本次运行中还出现：{}。", says.zh))
 }
 

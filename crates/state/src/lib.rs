@@ -82,8 +82,7 @@ pub enum Route {
     /// The SQL page shares this variant: see [`Route::sql_query`].
     History(Rc<str>),
     /// An invalid link: its URL fragment and the parse error.
-    #[doc(alias = "InvalidLink")]
-    Trouble { text: Rc<str>, problem: Rc<ParseError> },
+    InvalidLink { text: Rc<str>, problem: Rc<ParseError> },
 }
 
 // A new variant would break exhaustive matches on this released enum. A packed history never contains a `?`.
@@ -238,15 +237,12 @@ pub struct State {
     /// The picture for links that name none, once the user has chosen one.
     pub preferred_picture: Option<Diagram>,
     /// The route.
-    #[doc(alias = "route")]
-    pub place: Route,
+    pub route: Route,
     /// The player state. The front page has one too.
-    #[doc(alias = "player")]
-    pub bench: PlayerState,
+    pub player: PlayerState,
     pub unfolded: Unfolded,
     /// The announcement.
-    #[doc(alias = "announcement")]
-    pub saying: Announcement,
+    pub announcement: Announcement,
     /// Announce the event at the playhead once its scene is computed.
     pub says_when_shown: bool,
     /// The latest search.

@@ -61,8 +61,7 @@ pub struct Preview {
 #[derive(Clone)]
 pub struct PlayerState {
     /// The catalogue scenario that it began as.
-    #[doc(alias = "scenario_spec")]
-    pub entry: Option<ScenarioHandle>,
+    pub scenario_spec: Option<ScenarioHandle>,
     /// Whether the link opened with exactly that scenario.
     pub as_written: bool,
     /// The link's original scenario, before any edit.
@@ -98,8 +97,7 @@ pub struct PlayerState {
     /// Whether the compared run has its own settings, not just another protocol.
     pub has_settings: bool,
     /// The saved run: the user's own, while a counterexample is shown.
-    #[doc(alias = "saved_run")]
-    pub beside: Option<Shared<SavedRun>>,
+    pub saved_run: Option<Shared<SavedRun>>,
     /// The faults that the run has from a counterexample that the user kept.
     pub kept: Vec<Fault>,
     pub playing: bool,
@@ -113,8 +111,7 @@ pub struct PlayerState {
     pub popover: Option<Popover>,
     pub section: Option<Section>,
     /// Whether the list of all actions is open beside the picture.
-    #[doc(alias = "is_action_list_open")]
-    pub sheet: bool,
+    pub is_action_list_open: bool,
     /// Whether the legend is open beside the picture.
     pub legend: bool,
     /// The original scenario, while the user picks the next events.
@@ -139,15 +136,15 @@ pub const EARLIER_MAX: usize = 6;
 
 impl PlayerState {
     /// Runs and lays out a scenario, with the playhead at its start.
-    pub fn open(scenario: Scenario, entry: Option<ScenarioHandle>) -> PlayerState {
+    pub fn open(scenario: Scenario, scenario_spec: Option<ScenarioHandle>) -> PlayerState {
         let run = partial_run::begin(scenario.clone());
         let is_sandbox = scenario.values.is_sandbox();
         let picture = if is_sandbox { Diagram::Live } else { Diagram::Timeline };
         // A sandbox has no question and no answer.
-        let entry = entry.filter(|_| !is_sandbox);
+        let scenario_spec = scenario_spec.filter(|_| !is_sandbox);
         PlayerState {
-            entry,
-            as_written: entry.is_some(),
+            scenario_spec,
+            as_written: scenario_spec.is_some(),
             author: Shared::new(scenario),
             axis: own_axis(&run, Scale::Folded, picture),
             suited_picture: if is_sandbox { Diagram::Live } else { Diagram::Steps },
@@ -165,7 +162,7 @@ impl PlayerState {
             preview: None,
             compared: None,
             has_settings: false,
-            beside: None,
+            saved_run: None,
             kept: Vec::new(),
             playing: false,
             passes: false,
@@ -174,7 +171,7 @@ impl PlayerState {
             selection: Selection::None,
             popover: None,
             section: None,
-            sheet: false,
+            is_action_list_open: false,
             legend: false,
             choosing: None,
             range: link::Range::default(),
@@ -189,13 +186,13 @@ impl PlayerState {
 
     /// The catalogue scenario, if the current run matches it exactly.
     pub fn written(&self) -> Option<ScenarioHandle> {
-        let changed = self.history.is_edited() || self.beside.is_some();
-        self.entry.filter(|_| self.as_written && (!changed || *self.author == self.run.scenario))
+        let changed = self.history.is_edited() || self.saved_run.is_some();
+        self.scenario_spec.filter(|_| self.as_written && (!changed || *self.author == self.run.scenario))
     }
 
     /// The catalogue scenario, if its question still applies: the only edits are added faults and suggested settings.
     pub fn asks(&self) -> Option<ScenarioHandle> {
-        self.entry.filter(|spec| self.beside.is_none() && question::is_extended(spec.0, &self.run))
+        self.scenario_spec.filter(|spec| self.saved_run.is_none() && question::is_extended(spec.0, &self.run))
     }
 
     /// The user's title, the run's question, or the protocol's name if that no longer applies.
@@ -307,7 +304,7 @@ impl PlayerState {
 
     /// Closes the drawer beside the picture, which shows one panel at a time.
     pub(crate) fn close_drawer(&mut self) {
-        self.sheet = false;
+        self.is_action_list_open = false;
         self.legend = false;
         self.choosing = None;
         self.section = self.section.filter(|section| !section.is_settings());

@@ -14,8 +14,8 @@ pub fn destination(run: &Run, cursor: EventIndex, by: Move) -> EventIndex {
     match by {
         Move::Next => cursor.saturating_add(1).min(last),
         Move::Previous => cursor.saturating_sub(1),
-        Move::NextBeat => run.story().next_step(cursor).unwrap_or(last),
-        Move::PreviousBeat => run.story().previous_step(cursor).unwrap_or(0),
+        Move::NextKeyEvent => run.story().next_step(cursor).unwrap_or(last),
+        Move::PreviousKeyEvent => run.story().previous_step(cursor).unwrap_or(0),
         Move::First => 0,
         Move::Last => last,
         Move::NodeAbove | Move::NodeBelow => cursor,
@@ -57,7 +57,7 @@ pub fn after_edit(old: &Run, new: &Run, cursor: EventIndex) -> EventIndex {
 pub fn telling(old: &Run, new: &Run) -> EventIndex {
     let decided =
         old.asked().map(|result| decided_at(old, result)).map_or(Instant::START, |event| old.trace.event(event).at);
-    let step = destination(new, new.trace.event_at(decided), Move::PreviousBeat);
+    let step = destination(new, new.trace.event_at(decided), Move::PreviousKeyEvent);
     first_difference(old, new).unwrap_or(0).max(step)
 }
 

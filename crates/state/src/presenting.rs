@@ -46,7 +46,7 @@ pub struct Presented {
 
 /// The event of the next sentence, if there is one.
 pub fn next(state: &State, presented: &Presented) -> Option<EventIndex> {
-    let player = &state.bench;
+    let player = &state.player;
     // The first event is narrated after the question.
     let opens = presented.asks && stops(state).contains(&player.cursor);
     let next = stops(state).iter().copied().find(|stop| *stop > player.cursor);
@@ -61,7 +61,7 @@ fn previous(state: &State, from: EventIndex, event: EventIndex) -> Option<EventI
 
 /// Only the timeline is stepped through here. Live plays, and the steps of any other slide follow from its layout.
 fn stops(state: &State) -> &[EventIndex] {
-    if state.diagram() == Diagram::Timeline { &state.bench.run.story().steps } else { &[] }
+    if state.diagram() == Diagram::Timeline { &state.player.run.story().steps } else { &[] }
 }
 
 /// Applies the command.
@@ -81,7 +81,7 @@ pub fn act(state: &mut State, command: &Command) {
 }
 
 fn begin(state: &mut State, before: &Before) {
-    let player = &mut state.bench;
+    let player = &mut state.player;
     let stood = player.cursor;
     let from = if player.is_live() { stood } else { player.plays_from() };
     player.touch();
@@ -97,10 +97,10 @@ pub fn show(state: &mut State, scene: usize, before: &Before, at_end: bool) {
     if let Ok(link) = &shown.link {
         address::open_scene(state, Link::clone(link));
     }
-    let from = state.bench.cursor;
+    let from = state.player.cursor;
     let last = if at_end && shown.link.is_ok() { previous(state, from, EventIndex::MAX) } else { None };
     if let Some(last) = last {
-        state.bench.seek(last.min(state.bench.plays_to()));
+        state.player.seek(last.min(state.player.plays_to()));
     }
     let stage = Presented { scene: Some(scene), asks: last.is_none(), from, stood: from, before: before.clone() };
     state.stage = Some(stage);
@@ -114,7 +114,7 @@ pub fn is_shown(state: &State, stage: &Presented) -> bool {
 fn advance(state: &mut State, stage: Presented) {
     match next(state, &stage).filter(|_| is_shown(state, &stage)) {
         Some(event) => {
-            state.bench.glide(event);
+            state.player.glide(event);
             state.stage = Some(Presented { asks: false, ..stage });
         }
         None => {
@@ -126,11 +126,11 @@ fn advance(state: &mut State, stage: Presented) {
 }
 
 fn back(state: &mut State, stage: Presented) {
-    let before = previous(state, stage.from, state.bench.cursor);
+    let before = previous(state, stage.from, state.player.cursor);
     match (stage.asks, before) {
-        (false, Some(event)) => state.bench.glide(event),
+        (false, Some(event)) => state.player.glide(event),
         (false, None) => {
-            state.bench.glide(stage.from);
+            state.player.glide(stage.from);
             state.stage = Some(Presented { asks: true, ..stage });
         }
         (true, _) => {
@@ -143,10 +143,10 @@ fn back(state: &mut State, stage: Presented) {
 
 /// Ends the presentation, and restores the playhead if the run has not started.
 fn leave(state: &mut State, stage: &Presented) {
-    if stage.asks && state.bench.cursor == stage.from {
-        state.bench.seek(stage.stood);
+    if stage.asks && state.player.cursor == stage.from {
+        state.player.seek(stage.stood);
     }
-    state.bench.glides = false;
+    state.player.glides = false;
     state.stage = None;
     // The talk stays in the browser's history.
     state.visits += u32::from(stage.scene.is_some());

@@ -18,7 +18,7 @@ pub use faultline_scenario::program::marks::of_errors as error_marks;
 pub fn rerun(old: &PlayerState, scenario: Scenario) -> Action {
     let mut player = PlayerState::open(scenario, None);
     player.speed = old.speed;
-    player.sheet = old.sheet;
+    player.is_action_list_open = old.is_action_list_open;
     player.legend = old.legend;
     player.section = Section::of(&player.run).find(|it| old.section == Some(*it) && *it != Section::Compare);
     player.rescale(old.axis.scale());
@@ -36,7 +36,7 @@ pub fn edited(base: &Scenario, shown: &Scenario, protocol: &'static dyn Protocol
 /// The text that the playground shows for a link that was just opened: the link's own, unless it is the address of a
 /// draft with an error.
 pub fn linked_text<'a>(state: &State, drafts: &'a [Draft]) -> &'a str {
-    let scenario = &state.bench.run.scenario;
+    let scenario = &state.player.run.scenario;
     let own = text_of(scenario);
     let code = scenario.protocol.source().map_or("", |source| source.encoded());
     let is_addressed = |draft: &&Draft| state.has_draft_error && draft.link.contains(code) && draft.text != own;
@@ -56,7 +56,7 @@ pub fn latest_line(player: &PlayerState) -> Option<(u16, &'static str)> {
 
 /// The result of the latest search, if that was of this program.
 fn result(state: &State) -> Option<&TaskResult> {
-    let text = text_of(&state.bench.run.scenario);
+    let text = text_of(&state.player.run.scenario);
     let finished = state.inquiry.as_ref().filter(|it| !it.is_in_progress() && text_of(&it.asked.scenario) == text);
     finished?.answer.as_ref()
 }
@@ -76,7 +76,7 @@ pub fn warning_marks(state: &State, known: &[Warning]) -> String {
 
 /// The editor's marks for the run's own text.
 pub fn marks(state: &State) -> String {
-    let player = &state.bench;
+    let player = &state.player;
     let never_ran = Text::new("never ran", "从未执行");
     let unreached = result(state).map_or(&[][..], TaskResult::unreached_lines).iter();
     let unreached = unreached.map(|(line, _)| marks::line("unreached", *line, never_ran.in_language(state.language)));
@@ -114,15 +114,15 @@ mod tests {
 
     fn append_comment(state: &State) -> Action {
         let protocol = compile(&format!("{}# edited\n", EXAMPLES[0].source)).unwrap();
-        rerun(&state.bench, carried(&state.bench.run.scenario, protocol))
+        rerun(&state.player, carried(&state.player.run.scenario, protocol))
     }
 
     #[test]
     fn a_rerun_rests_on_the_decisive_event_and_is_searched_again_without_the_old_history() {
         let state = page(PATH).after(Action::Change(ScenarioEdit::Seed(7))).unwrap().after(Action::Go(0)).unwrap();
-        let search = Box::new(SubmittedTask::default_search(&state.bench, None));
+        let search = Box::new(SubmittedTask::default_search(&state.player, None));
         let state = state.after(Action::Explore(Command::Ask(search))).unwrap();
-        let State { bench: player, inquiry, .. } = state.after(append_comment(&state)).unwrap();
+        let State { player, inquiry, .. } = state.after(append_comment(&state)).unwrap();
         assert!(text_of(&player.run.scenario).ends_with("# edited\n"));
         assert_eq!((player.run.scenario.seed, player.cursor), (7, player.run.story().decisive));
         assert!(inquiry.is_some_and(|it| it.asked.scenario == player.run.scenario) && !player.history.is_edited());

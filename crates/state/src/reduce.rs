@@ -38,7 +38,7 @@ impl State {
             figure::hide_edits(&mut state, false);
         }
         // The conditions keep the code of searches out of the initial load.
-        let has_counterexample = state.bench.beside.is_some() || !state.bench.kept.is_empty();
+        let has_counterexample = state.player.saved_run.is_some() || !state.player.kept.is_empty();
         let refuting = has_counterexample.then(|| design::prepare(&mut state, &action)).flatten();
         state.act(action);
         if state.inquiry.is_some() {
@@ -47,21 +47,21 @@ impl State {
         if let Some(counterexample) = refuting {
             design::replay(&mut state, &counterexample);
         }
-        let edits = self.bench.run.scenario.values.figure_edits();
-        if keeps_figure && state.bench.run.scenario.values.figure_edits() != edits {
-            state.bench.redraw(edits.cloned());
+        let edits = self.player.run.scenario.values.figure_edits();
+        if keeps_figure && state.player.run.scenario.values.figure_edits() != edits {
+            state.player.redraw(edits.cloned());
         }
         if may_carry_edits && self.encoded_edits().is_some() {
             figure::bind_claims(self, &mut state);
         }
         state.follow_live();
-        state.bench.keep_running();
+        state.player.keep_running();
         Some(state)
     }
 
     /// Whether an action is a no-op, which skips rendering.
     fn ignores(&self, action: &Action) -> bool {
-        let player = &self.bench;
+        let player = &self.player;
         match action {
             Action::Reach { event, .. } => !player.playing || *event == player.cursor,
             Action::Play => player.playing,
@@ -98,7 +98,7 @@ impl State {
     }
 
     fn act(&mut self, action: Action) {
-        let player = &mut self.bench;
+        let player = &mut self.player;
         match action {
             Action::Go(event) | Action::Drag(event) => {
                 player.touch();
@@ -155,18 +155,18 @@ impl State {
                 );
                 let follows = is_setting && !player.playing && player.cursor == player.resting_event();
                 if apply::change(self, &change, None) && follows {
-                    self.bench.rest();
+                    self.player.rest();
                 }
             }
             Action::Inject(change) => {
                 let digest = player.run.digest;
                 apply::change(self, &change, None);
-                if self.bench.run.digest != digest && !matches!(change, ScenarioEdit::Remove(_)) {
+                if self.player.run.digest != digest && !matches!(change, ScenarioEdit::Remove(_)) {
                     apply::continue_playback(self);
                 }
             }
             Action::Try(name, change) => {
-                self.bench.sheet = false;
+                self.player.is_action_list_open = false;
                 if apply::change(self, &change, Some(name)) {
                     apply::continue_playback(self);
                 }
@@ -191,9 +191,9 @@ impl State {
             Action::Reopen(run) => {
                 self.visits += 1;
                 let past = self.past(Text::new("Open an earlier run", "打开之前的运行"));
-                self.bench.history.edited(past);
-                let at = self.bench.at();
-                self.bench.install(run, |new, _| playhead::at_instant(new, at));
+                self.player.history.edited(past);
+                let at = self.player.at();
+                self.player.install(run, |new, _| playhead::at_instant(new, at));
             }
             Action::Compare(protocol) => {
                 self.visits += 1;
@@ -221,11 +221,11 @@ impl State {
             Action::FrontScenario(id) => address::show_on_front(self, id),
             Action::Design(design) => {
                 self.visits += 1;
-                self.place = Route::Shop(design);
+                self.route = Route::Shop(design);
             }
-            Action::Sheet(open) => {
+            Action::ActionList(open) => {
                 player.close_drawer();
-                player.sheet = open;
+                player.is_action_list_open = open;
             }
             Action::Legend(open) => {
                 player.close_drawer();
@@ -253,43 +253,43 @@ impl State {
 
     /// Shows the pair, with the measures below it. Without a run to compare with, the run is alone again.
     fn show_comparison(&mut self) {
-        let is_paired = self.bench.compared.is_some();
+        let is_paired = self.player.compared.is_some();
         self.picture = if is_paired { Some(Diagram::Pair) } else { self.picture.filter(|it| *it != Diagram::Pair) };
-        self.bench.section = Some(Section::Compare);
+        self.player.section = Some(Section::Compare);
         self.follow_picture();
     }
 
     /// Announces a message in the live region.
     pub fn say(&mut self, text: Text) {
-        self.saying = Announcement { number: self.saying.number.wrapping_add(1), text, notice: false };
+        self.announcement = Announcement { number: self.announcement.number.wrapping_add(1), text, notice: false };
         self.says_when_shown = false;
     }
 
     /// Announces a message and shows it as a toast.
     pub fn notify(&mut self, text: Text) {
         self.say(text);
-        self.saying.notice = true;
+        self.announcement.notice = true;
     }
 
     /// Announces the event at the playhead once its scene is computed.
     pub fn say_scene(&mut self) {
-        if self.bench.behind {
+        if self.player.behind {
             self.says_when_shown = true;
             return;
         }
-        let text = self.bench.scene.narration.clone();
+        let text = self.player.scene.narration.clone();
         self.say(text);
     }
 
     /// Playback reached an event.
     fn reach(&mut self, event: EventIndex) {
-        let player = &mut self.bench;
+        let player = &mut self.player;
         player.seek(event);
         if player.is_played() {
             player.playing = false;
             player.touched = player.cursor != player.resting_event();
         }
-        if self.stops().contains(&self.bench.cursor) {
+        if self.stops().contains(&self.player.cursor) {
             self.say_scene();
         }
     }
@@ -297,11 +297,11 @@ impl State {
     /// A manual step of the playhead.
     pub fn step(&mut self, by: Move) {
         let stop = match by {
-            Move::NextBeat => Some(self.next_stop().unwrap_or(self.bench.run.len().saturating_sub(1))),
-            Move::PreviousBeat => Some(self.previous_stop().unwrap_or(0)),
+            Move::NextKeyEvent => Some(self.next_stop().unwrap_or(self.player.run.len().saturating_sub(1))),
+            Move::PreviousKeyEvent => Some(self.previous_stop().unwrap_or(0)),
             _ => None,
         };
-        let player = &mut self.bench;
+        let player = &mut self.player;
         player.touch();
         player.playing = false;
         if matches!(by, Move::NodeAbove | Move::NodeBelow) {
@@ -323,7 +323,7 @@ impl State {
     }
 
     fn preview(&mut self, change: Option<ScenarioEdit>) {
-        let player = &mut self.bench;
+        let player = &mut self.player;
         player.preview = change.and_then(|change| edit(&player.run, &change).ok()).map(|edited| {
             let run = partial_run::begin(edited.scenario);
             let differs_at = playhead::first_difference(&player.run, &run);
@@ -333,7 +333,7 @@ impl State {
 
     /// The figure's edits, even while they are hidden.
     pub(crate) fn encoded_edits(&self) -> Option<&Arc<str>> {
-        self.hidden_edits.as_ref().or(self.bench.run.scenario.values.figure_edits())
+        self.hidden_edits.as_ref().or(self.player.run.scenario.values.figure_edits())
     }
 
     /// A scenario of the run on the screen, with the figure's edits even while they are hidden.
@@ -345,13 +345,13 @@ impl State {
     }
 
     pub(crate) fn past(&self, edit: Text) -> UndoEntry {
-        let scenario = self.with_hidden_edits(self.bench.run.scenario.clone());
-        UndoEntry { scenario, at: self.bench.at(), event: self.bench.cursor, edit }
+        let scenario = self.with_hidden_edits(self.player.run.scenario.clone());
+        UndoEntry { scenario, at: self.player.at(), event: self.player.cursor, edit }
     }
 
     /// Restores the link's original run, as an undoable edit.
     fn restore(&mut self) {
-        self.put((*self.bench.author).clone(), words::AUTHORS_RUN);
+        self.put((*self.player.author).clone(), words::AUTHORS_RUN);
         self.notify(words::RESTORED);
     }
 
@@ -359,8 +359,8 @@ impl State {
     pub fn put(&mut self, scenario: Scenario, edit: Text) {
         let past = self.past(edit);
         let at = past.at;
-        self.bench.history.edited(past);
-        self.bench.install(partial_run::begin(scenario), |new, _| playhead::at_instant(new, at));
+        self.player.history.edited(past);
+        self.player.install(partial_run::begin(scenario), |new, _| playhead::at_instant(new, at));
     }
 }
 

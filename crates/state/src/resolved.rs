@@ -6,10 +6,10 @@ use faultline_scenario::link::Diagram;
 
 /// What [`address::to_share`](crate::address::to_share) shows in any outlet.
 pub fn of(state: &State) -> Resolved<'_> {
-    with_picture(&state.bench, state.chosen_diagram())
+    with_picture(&state.player, state.chosen_diagram())
 }
 
 pub(crate) fn with_picture(player: &PlayerState, picture: Diagram) -> Resolved<'_> {
     let other = if picture == Diagram::Pair { player.other_run() } else { None };
-    Resolved::of_parts(&player.run, player.entry.map(|spec| spec.0), picture, other)
+    Resolved::of_parts(&player.run, player.scenario_spec.map(|spec| spec.0), picture, other)
 }

@@ -22,7 +22,7 @@ pub enum Command {
 
 /// Applies the command.
 pub fn act(state: &mut State, command: Command) {
-    let player = &mut state.bench;
+    let player = &mut state.player;
     match command {
         Command::Open => {
             player.touch();
@@ -43,7 +43,7 @@ pub fn act(state: &mut State, command: Command) {
             let last = (scenario.faults.len() - 1) as FaultIndex;
             state.put(scenario, what);
             // A drop only becomes visible when the message would have arrived.
-            let comes_next = injected_at(&state.bench.run, last) == Some(next);
+            let comes_next = injected_at(&state.player.run, last) == Some(next);
             go_to(state, if comes_next { next } else { next - 1 });
         }
         Command::TakeBack => {
@@ -67,6 +67,6 @@ const TOO_MANY: Text = Text::new("The fault list is full.", "故障列表已满�
 
 /// Seeks in the run that a choice produced.
 fn go_to(state: &mut State, event: EventIndex) {
-    state.bench.seek(event);
+    state.player.seek(event);
     state.say_scene();
 }

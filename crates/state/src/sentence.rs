@@ -12,7 +12,7 @@ use faultline_text::say;
 pub fn node(run: &Run, scene: &Scene, node: NodeId) -> Text {
     let here = &scene.nodes[node.index()];
     let name = run.topology.display_name(node);
-    let status = match (&here.face, here.status) {
+    let status = match (&here.role_status, here.status) {
         (_, Status::Paused) => Text::new("paused", "停顿中"),
         (Some(node_status), _) => node_status.word.clone(),
         (None, _) => Text::new("down", "宕机"),

@@ -30,7 +30,7 @@ fn after(state: &State, action: Action) -> State {
 }
 
 fn add(state: &State, fault: &str) -> Action {
-    let run = &state.bench.run;
+    let run = &state.player.run;
     let fault = Notation::new(run.scenario.protocol, &run.topology).fault(fault);
     Action::Inject(ScenarioEdit::Add(vec![fault.unwrap_or_else(|bad| panic!("{}", bad.sentence()))]))
 }
@@ -40,48 +40,48 @@ fn an_address_round_trips() {
     for link in ["1/", "1/2pc-all-yes", "1/2pc?seed=7&t=1ms&view=faults", "1/compare/locks", "1/nonsense?x"] {
         assert_eq!(address::of(&page(link)), link);
     }
-    assert!(matches!(page("1/nonsense?x").place, Route::Trouble { .. }));
+    assert!(matches!(page("1/nonsense?x").route, Route::InvalidLink { .. }));
 }
 
 #[test]
 fn a_run_opens_on_its_decisive_event_unless_its_link_says_otherwise() {
     for link in ["1/2pc-all-yes?picture=timeline", "1/redis-lock-pause"] {
         let opened = page(link);
-        assert_eq!((opened.bench.playing, opened.bench.cursor), (false, opened.bench.run.story().decisive));
+        assert_eq!((opened.player.playing, opened.player.cursor), (false, opened.player.run.story().decisive));
         assert_eq!(address::of(&opened), link);
     }
-    assert_eq!(page("1/2pc-all-yes?t=1ms").bench.at().to_string(), "1ms");
+    assert_eq!(page("1/2pc-all-yes?t=1ms").player.at().to_string(), "1ms");
     for link in ["1/2pc-all-yes?embed=1", "1/2pc-all-yes?play=1ms-3ms"] {
-        assert!(page(link).bench.playing);
-        assert!(!address::first(link, Browser { still: true, ..BROWSER }).bench.playing);
+        assert!(page(link).player.playing);
+        assert!(!address::first(link, Browser { still: true, ..BROWSER }).player.playing);
     }
 }
 
 #[test]
 fn play_starts_again_from_the_decisive_event_and_ends_there() {
     let opened = page("1/redis-lock-pause");
-    let decisive = opened.bench.cursor;
+    let decisive = opened.player.cursor;
     let playing = after(&opened, Action::Play);
-    assert_eq!((playing.bench.playing, playing.bench.cursor, playing.bench.stops_at()), (true, 0, decisive));
+    assert_eq!((playing.player.playing, playing.player.cursor, playing.player.stops_at()), (true, 0, decisive));
     let ended = after(&playing, Action::Reach { event: decisive, rests: true });
     assert!(embedding::has_played(&ended));
-    let aftermath = after(&after(&ended, Action::Move(Move::Next)), Action::Play).bench;
+    let aftermath = after(&after(&ended, Action::Move(Move::Next)), Action::Play).player;
     assert_eq!((aftermath.cursor, aftermath.stops_at()), (decisive + 1, aftermath.run.len() - 1));
 }
 
 #[test]
 fn a_resting_run_follows_a_setting_to_its_new_decisive_event() {
     let fenced =
-        after(&page("1/redis-lock-pause"), Action::Change(ScenarioEdit::Set("fencing", Value::Choice("on")))).bench;
+        after(&page("1/redis-lock-pause"), Action::Change(ScenarioEdit::Set("fencing", Value::Choice("on")))).player;
     assert_eq!((fenced.playing, fenced.cursor), (false, fenced.run.story().decisive));
 }
 
 #[test]
 fn only_one_drawer_is_open_at_a_time() {
-    let open = |State { bench: player, .. }: &State| (player.section, player.sheet, player.legend);
+    let open = |State { player, .. }: &State| (player.section, player.is_action_list_open, player.legend);
     let legend = after(&page("1/2pc-all-yes?view=parameters"), Action::Legend(true));
     assert_eq!(open(&legend), (None, false, true));
-    let actions = after(&legend, Action::Sheet(true));
+    let actions = after(&legend, Action::ActionList(true));
     assert_eq!(open(&actions), (None, true, false));
     assert_eq!(open(&after(&actions, Action::Open(Some(Section::Faults)))), (Some(Section::Faults), false, false));
 }
@@ -90,42 +90,43 @@ fn only_one_drawer_is_open_at_a_time() {
 fn an_edit_hides_the_answer_and_undo_restores_it() {
     let opened = page("1/2pc-all-yes");
     let broken = after(&opened, add(&opened, "crash=c@3.7ms"));
-    assert!(broken.bench.written().is_none() && address::of(&broken).contains("crash=c@3.7ms"));
+    assert!(broken.player.written().is_none() && address::of(&broken).contains("crash=c@3.7ms"));
     let undone = after(&broken, Action::Undo);
-    assert!(undone.bench.written().is_some());
-    assert_eq!(undone.bench.run.digest, opened.bench.run.digest);
-    assert_eq!(after(&undone, Action::Redo).bench.run.digest, broken.bench.run.digest);
+    assert!(undone.player.written().is_some());
+    assert_eq!(undone.player.run.digest, opened.player.run.digest);
+    assert_eq!(after(&undone, Action::Redo).player.run.digest, broken.player.run.digest);
 }
 
 #[test]
 fn removing_its_fault_hides_the_question() {
     let calm = after(&page("1/redis-lock-pause"), Action::Change(ScenarioEdit::Remove(0)));
-    assert_eq!(calm.bench.title(), calm.bench.run.scenario.protocol.name());
+    assert_eq!(calm.player.title(), calm.player.run.scenario.protocol.name());
 }
 
 #[test]
 fn switching_protocol_extends_the_time_limit() {
     let three_phase = address::CATALOGUE.protocol("3pc").expect("it is in the catalogue");
     let changed = after(&page("1/redis-lock-pause"), Action::Change(ScenarioEdit::Protocol(three_phase)));
-    assert!(changed.place == Route::Scenario);
-    assert_eq!(changed.bench.run.asked().map(|result| result.verdict.word()), Some("holds"));
+    assert!(changed.route == Route::Scenario);
+    assert_eq!(changed.player.run.asked().map(|result| result.verdict.word()), Some("holds"));
 }
 
 #[test]
 fn a_fix_is_grouped_as_a_fix_and_marked_once_applied() {
     let opened = page("1/redis-lock-pause");
-    purpose::find_out(&opened.bench);
-    let purposes = purpose::known(&opened.bench).expect("they were found out");
-    let fix = offers(&opened.bench, &purposes).into_iter().find(|offer| offer.purpose == Purpose::Fix).expect("a cure");
+    purpose::find_out(&opened.player);
+    let purposes = purpose::known(&opened.player).expect("they were found out");
+    let fix =
+        offers(&opened.player, &purposes).into_iter().find(|offer| offer.purpose == Purpose::Fix).expect("a cure");
     let cured = after(&opened, Action::Try(fix.name.clone(), fix.change.expect("it is open")));
-    assert_eq!(cured.bench.run.asked().map(|result| result.verdict.word()), Some("holds"));
-    assert!(offers(&cured.bench, &purposes).iter().any(|offer| offer.name == fix.name && offer.change.is_none()));
+    assert_eq!(cured.player.run.asked().map(|result| result.verdict.word()), Some("holds"));
+    assert!(offers(&cured.player, &purposes).iter().any(|offer| offer.name == fix.name && offer.change.is_none()));
 }
 
 /// The names of the actions that can be taken.
 fn open_offers(state: &State) -> Vec<String> {
-    purpose::find_out(&state.bench);
-    let all = offers(&state.bench, &purpose::known(&state.bench).expect("they were found out"));
+    purpose::find_out(&state.player);
+    let all = offers(&state.player, &purpose::known(&state.player).expect("they were found out"));
     all.into_iter().filter(|offer| offer.change.is_some()).map(|offer| offer.name.en.into_owned()).collect()
 }
 
@@ -133,14 +134,14 @@ fn open_offers(state: &State) -> Vec<String> {
 fn an_applied_restart_is_not_offered_after_a_reload() {
     let name = "Restart the coordinator";
     let opened = page("1/2pc-coordinator-dies");
-    purpose::find_out(&opened.bench);
-    let all = offers(&opened.bench, &purpose::known(&opened.bench).expect("they were found out"));
+    purpose::find_out(&opened.player);
+    let all = offers(&opened.player, &purpose::known(&opened.player).expect("they were found out"));
     let restart = all.into_iter().find(|offer| offer.name.en == name).expect(name);
     let restarted = after(&opened, Action::Try(restart.name, restart.change.expect("it is open")));
 
     let reloaded = page(&address::of(&restarted));
     assert_eq!(group(&reloaded, name), Purpose::Fix);
-    for event in [0, opened.bench.cursor, reloaded.bench.run.len() - 1] {
+    for event in [0, opened.player.cursor, reloaded.player.run.len() - 1] {
         assert!(!open_offers(&after(&reloaded, Action::Go(event))).contains(&name.to_owned()), "at event {event}");
     }
 }
@@ -174,13 +175,13 @@ fn a_setting_that_was_changed_back_is_offered_again() {
 
 /// The group in which a suggestion is offered.
 fn group(state: &State, name: &str) -> Purpose {
-    purpose::find_out(&state.bench);
-    let purposes = purpose::known(&state.bench).expect("they were found out");
-    offers(&state.bench, &purposes).into_iter().find(|offer| offer.name.en == name).expect(name).purpose
+    purpose::find_out(&state.player);
+    let purposes = purpose::known(&state.player).expect("they were found out");
+    offers(&state.player, &purposes).into_iter().find(|offer| offer.name.en == name).expect(name).purpose
 }
 
 fn headline(state: &State) -> Headline<'_> {
-    Headline::of(&state.bench.run).expect("a property is checked")
+    Headline::of(&state.player.run).expect("a property is checked")
 }
 
 #[test]
@@ -189,7 +190,7 @@ fn avoiding_a_fault_is_no_fix() {
     assert_eq!(group(&opened, "Start with a warm cache"), Purpose::WhatIf);
     let warm = after(&opened, Action::Change(ScenarioEdit::Set("cached", Value::Choice("on"))));
     assert_eq!(
-        (headline(&warm).asked.standing, headline(&warm).asked.says),
+        (headline(&warm).asked.status, headline(&warm).asked.text),
         (PropertyStatus::Undecided, &words::INCONCLUSIVE)
     );
 }
@@ -201,8 +202,8 @@ fn a_program_that_runs_nothing_gets_no_tick() {
         [(source.to_owned(), PropertyStatus::Undecided), (source.replace("mian", "main"), PropertyStatus::Holds)]
     {
         let opened = page(&format!("1/own?code={}", faultline_scenario::program::code_of(&source).unwrap()));
-        assert_eq!(headline(&opened).asked.standing, expected);
-        assert_eq!(opened.bench.run.outline().verdict().is_some(), expected == PropertyStatus::Holds);
+        assert_eq!(headline(&opened).asked.status, expected);
+        assert_eq!(opened.player.run.outline().verdict().is_some(), expected == PropertyStatus::Holds);
     }
 }
 
@@ -220,20 +221,20 @@ fn trading_lost_messages_for_duplicates_is_no_fix() {
 fn an_edited_run_has_a_pair_that_its_link_keeps() {
     let opened = page("1/redis-lock-pause");
     let fixed = after(&opened, Action::Change(ScenarioEdit::Set("fencing", Value::Choice("on"))));
-    assert!(!opened.bench.has_pair() && fixed.bench.has_pair());
+    assert!(!opened.player.has_pair() && fixed.player.has_pair());
 
     let paired = after(&fixed, Action::Picture(Diagram::Pair));
     assert_eq!(paired.preferred_picture, None);
     let reopened = page(&address::of(&paired));
     assert_eq!(reopened.diagram(), Diagram::Pair);
-    assert!(reopened.bench.other_run().unwrap().scenario == opened.bench.run.scenario);
+    assert!(reopened.player.other_run().unwrap().scenario == opened.player.run.scenario);
 }
 
 #[test]
 fn a_comparison_opens_as_a_pair_until_another_picture_is_chosen() {
     for link in ["1/2pc-coordinator-dies?compare=3pc", "1/2pc-all-yes?view=compare&beside=2pc-one-no&picture=steps"] {
         let opened = page(link);
-        assert_eq!((opened.diagram(), opened.bench.section), (Diagram::Pair, Some(Section::Compare)));
+        assert_eq!((opened.diagram(), opened.player.section), (Diagram::Pair, Some(Section::Compare)));
 
         let alone = after(&opened, Action::Picture(Diagram::Steps));
         assert_eq!(page(&address::of(&alone)).diagram(), Diagram::Steps);
@@ -245,9 +246,9 @@ fn a_comparison_opens_as_a_pair_until_another_picture_is_chosen() {
 fn no_fix_is_offered_once_nothing_fails() {
     let opened = page("1/cache-beside-database-late-fill");
     let fixes = |state: &State| {
-        purpose::find_out(&state.bench);
-        let purposes = purpose::known(&state.bench).expect("they were found out");
-        offers(&state.bench, &purposes).iter().filter(|offer| offer.purpose == Purpose::Fix).count()
+        purpose::find_out(&state.player);
+        let purposes = purpose::known(&state.player).expect("they were found out");
+        offers(&state.player, &purposes).iter().filter(|offer| offer.purpose == Purpose::Fix).count()
     };
     assert!(fixes(&opened) > 0);
     assert_eq!(fixes(&after(&opened, Action::Change(ScenarioEdit::Remove(0)))), 0);
@@ -257,10 +258,10 @@ fn no_fix_is_offered_once_nothing_fails() {
 fn a_longer_chain_keeps_its_fault_and_its_question() {
     let longer =
         after(&page("1/service-chain-nine-calls"), Action::Change(ScenarioEdit::Set("depth", Value::Number(5))));
-    let run = &longer.bench.run;
+    let run = &longer.player.run;
     assert_eq!(run.scenario.faults[0].node(), run.topology.named("db"));
-    assert_eq!(headline(&longer).asked.standing, PropertyStatus::Violated);
-    let spec = longer.bench.entry.expect("a catalogue scenario").0;
+    assert_eq!(headline(&longer).asked.status, PropertyStatus::Violated);
+    let spec = longer.player.scenario_spec.expect("a catalogue scenario").0;
     assert!(variation::changed_settings(spec, run).is_some_and(|changed| changed.en.ends_with(": 5")));
 }
 
@@ -268,11 +269,8 @@ fn a_longer_chain_keeps_its_fault_and_its_question() {
 fn the_headline_names_a_failure_beside_a_property_that_holds() {
     let fenced = page("1/redis-lock-pause?fencing=on&t=0ms");
     let Headline { asked, also, .. } = headline(&fenced);
-    assert_eq!(asked.standing, PropertyStatus::Holds);
-    assert_eq!(
-        also.map(|also| (also.judged.property.id, also.standing)),
-        Some(("one-holder", PropertyStatus::Violated))
-    );
+    assert_eq!(asked.status, PropertyStatus::Holds);
+    assert_eq!(also.map(|also| (also.result.property.id, also.status)), Some(("one-holder", PropertyStatus::Violated)));
 }
 
 #[test]
@@ -280,11 +278,11 @@ fn after_a_fault_the_run_plays_on_or_jumps_to_its_consequence() {
     let link = "1/2pc-all-yes?t=1ms";
     let inject = |state: &State| after(state, add(state, "crash=c@3.7ms"));
     let moving = inject(&page(link));
-    assert!(moving.bench.playing);
-    assert_eq!(headline(&moving).asked.standing, PropertyStatus::Open);
+    assert!(moving.player.playing);
+    assert_eq!(headline(&moving).asked.status, PropertyStatus::Open);
     let still = inject(&address::first(link, Browser { still: true, ..BROWSER }));
     for PlayerState { playing, cursor, run, .. } in
-        [still.bench, inject(&frame(&format!("{link}&embed=1&only=messages"))).bench]
+        [still.player, inject(&frame(&format!("{link}&embed=1&only=messages"))).player]
     {
         assert_eq!((playing, cursor), (false, playhead::resting_event(&run)));
     }
@@ -293,7 +291,7 @@ fn after_a_fault_the_run_plays_on_or_jumps_to_its_consequence() {
 #[test]
 fn the_fault_menu_stalls_and_resumes_a_disk() {
     let offered = |link: &str, node: &str| -> Vec<(String, usize)> {
-        let player = page(link).bench;
+        let player = page(link).player;
         let target = Target::Node { node: player.run.topology.named(node).expect(node), event: player.run.len() - 1 };
         let lasting = player.run.topology.base_latency;
         let verbs = breaking::verbs::verbs(&player, target, InjectionPoint::At(Instant::START), Some(lasting));
@@ -315,7 +313,7 @@ fn the_fault_menu_stalls_and_resumes_a_disk() {
 #[test]
 fn a_setting_is_disabled_if_it_has_no_effect_or_no_other_value() {
     let disabled = |link: &str, key: &str| {
-        let scenario = page(link).bench.run.scenario.clone();
+        let scenario = page(link).player.run.scenario.clone();
         let parameter = scenario.protocol.parameters().iter().find(|parameter| parameter.key == key).expect(key);
         edit::why_disabled(&scenario, parameter).is_some()
     };
@@ -328,8 +326,8 @@ fn a_setting_is_disabled_if_it_has_no_effect_or_no_other_value() {
 #[test]
 fn default_faults_target_servers_before_clients() {
     let opened = page("1/service-chain-nine-calls?t=0ms");
-    let names: Vec<Text> = offers(&opened.bench, &[]).into_iter().map(|offer| offer.name).collect();
-    let topology = &opened.bench.run.topology;
+    let names: Vec<Text> = offers(&opened.player, &[]).into_iter().map(|offer| offer.name).collect();
+    let topology = &opened.player.run.topology;
     let name = |id: &str| topology.display_name(topology.named(id).expect(id));
     assert_eq!(names[0].en, format!("Crash {}", name("a")));
     assert!(names.iter().all(|offered| offered.en != format!("Isolate {}", name("u"))));
@@ -345,13 +343,13 @@ fn only_protocols_for_the_same_problem_are_compared() {
 #[test]
 fn the_live_region_is_cleared_on_another_page() {
     let stepped = after(&page("1/2pc-all-yes"), Action::Move(Move::Next));
-    assert_ne!(stepped.saying.text, Text::NONE);
-    assert_eq!(after(&stepped, Action::Visit("1/shop".to_owned())).saying.text, Text::NONE);
+    assert_ne!(stepped.announcement.text, Text::NONE);
+    assert_eq!(after(&stepped, Action::Visit("1/shop".to_owned())).announcement.text, Text::NONE);
 }
 
 #[test]
 fn a_node_fault_is_injected_after_its_latest_event() {
-    let player = page("1/redis-lock-calm?retry=2s&seed=18&think=0ms&t=2ms").bench;
+    let player = page("1/redis-lock-calm?retry=2s&seed=18&think=0ms&t=2ms").player;
     let holder = player.run.trace.event(player.cursor - 1).node;
     assert_ne!(holder, player.run.trace.event(player.cursor).node);
     assert!(matches!(injection_points(&player, holder, player.cursor)[0], InjectionPoint::After(_)));
@@ -361,7 +359,7 @@ fn a_node_fault_is_injected_after_its_latest_event() {
 fn an_embed_stays_read_only_across_navigation() {
     let load = Action::Obey(Rc::new(Order::Load("1/3pc-all-yes".to_owned())));
     let led = after(&frame("1/2pc-all-yes?embed=1&readonly=1"), load);
-    assert!(led.frame.embedded && led.bench.run.scenario.protocol.id() == "3pc");
+    assert!(led.frame.embedded && led.player.run.scenario.protocol.id() == "3pc");
     assert!(led.after(add(&led, "crash=c@1ms")).is_none());
 }
 
@@ -373,10 +371,10 @@ fn presentation_steps_are_reversible_and_restore_the_playhead() {
     let [question, first, second, back, asked_again, left] =
         [Begin(Default::default()), Onward, Onward, Back, Back, Leave].map(|command| {
             state = after(&state, Action::Present(command));
-            state.bench.cursor
+            state.player.cursor
         });
     assert!(first < second);
-    assert_eq!((back, asked_again, left), (first, question, opened.bench.cursor));
+    assert_eq!((back, asked_again, left), (first, question, opened.player.cursor));
 }
 
 #[test]
@@ -384,7 +382,7 @@ fn a_bare_frame_stays_bare_and_reports_links_to_the_whole_page() {
     let load = Action::Obey(Rc::new(Order::Load("1/3pc-all-yes".to_owned())));
     let led = after(&frame("1/2pc-all-yes?embed=1&only=panel"), load);
     let led = after(&led, Action::Obey(Rc::new(Order::SeekEvent(2))));
-    assert_eq!((led.frame.only, led.bench.cursor), (Some(Picture::Panel), 2));
+    assert_eq!((led.frame.only, led.player.cursor), (Some(Picture::Panel), 2));
     assert_eq!(address::here(&led), "1/3pc-all-yes?t=0ms*3");
     assert_eq!(page("1/2pc-all-yes?only=panel").frame.only, None);
 }
@@ -393,7 +391,7 @@ fn a_bare_frame_stays_bare_and_reports_links_to_the_whole_page() {
 fn a_link_selects_the_headline_property() {
     let opened = page("1/2pc-all-yes?about=agreement");
     let blocked = after(&opened, add(&opened, "crash=c@3.7ms"));
-    assert_eq!(blocked.bench.run.asked().map(|result| result.property.id), Some("agreement"));
+    assert_eq!(blocked.player.run.asked().map(|result| result.property.id), Some("agreement"));
     assert!(address::of(&blocked).contains("about=agreement"));
-    assert!(matches!(page("1/2pc?about=nothing").place, Route::Trouble { .. }));
+    assert!(matches!(page("1/2pc?about=nothing").route, Route::InvalidLink { .. }));
 }

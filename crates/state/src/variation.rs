@@ -12,7 +12,7 @@ use faultline_text::{Text, say};
 
 /// The question above a run, and the sentence about its change. The question stays as long as its faults do.
 pub fn heading(player: &PlayerState) -> (Text, Option<Text>) {
-    if let Some(saved) = &player.beside {
+    if let Some(saved) = &player.saved_run {
         return saved.heading.clone();
     }
     let figure = resolved::with_picture(player, player.picture);
@@ -28,7 +28,7 @@ fn is_worth_telling(player: &PlayerState) -> bool {
 
 /// The catalogue scenario that the run repeats under other settings, and those settings.
 pub fn variation(player: &PlayerState) -> Option<(&'static ScenarioSpec, Text)> {
-    let spec = player.entry.filter(|_| player.written().is_none() && player.beside.is_none())?.0;
+    let spec = player.scenario_spec.filter(|_| player.written().is_none() && player.saved_run.is_none())?.0;
     Some((spec, changed_settings(spec, &player.run)?))
 }
 

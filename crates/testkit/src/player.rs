@@ -111,7 +111,10 @@ impl Player {
     /// A node's English status; empty while it is down.
     #[track_caller]
     pub fn status(&self, node: &str) -> String {
-        self.scene().nodes[self.node(node).index()].face.as_ref().map_or_else(String::new, |it| it.word.to_string())
+        self.scene().nodes[self.node(node).index()]
+            .role_status
+            .as_ref()
+            .map_or_else(String::new, |it| it.word.to_string())
     }
 
     /// The English text of a field on a node's card; empty if it has no value.

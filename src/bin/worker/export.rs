@@ -27,8 +27,8 @@ pub struct Exporter {
     cut: Option<(u32, GifEncoder)>,
 }
 
-fn report(number: u32, news: ExportStatus, output: &[u8]) {
-    port::post(&Response::Export(ExportResponse { number, news }), output);
+fn report(number: u32, status: ExportStatus, output: &[u8]) {
+    port::post(&Response::Export(ExportResponse { number, status }), output);
 }
 
 pub fn job(order: Order, attachment: Uint8Array) -> Job {
@@ -44,13 +44,13 @@ impl Exporter {
         };
         let output = match work {
             Work::Write { link, form, address } => self.write(&link, &form, address, frame).map(String::into_bytes),
-            Work::Sheet { link, address } => {
+            Work::SpriteSheet { link, address } => {
                 self.gif_layout(&link, address, frame).map(|gif| gif.sprite_sheet().as_bytes().to_vec())
             }
             Work::Picture { width, height, address } => {
                 carrier::write(width, height, &attachment.to_vec(), &address).ok_or_else(render_error)
             }
-            Work::Film { link, width, height, address, repeats } => {
+            Work::Gif { link, width, height, address, repeats } => {
                 let gif = self.gif_layout(&link, address.clone(), frame);
                 match gif.and_then(|gif| gif.cut(width, height, &attachment.to_vec(), &address, repeats)) {
                     Ok(cut) => {
@@ -67,7 +67,7 @@ impl Exporter {
                 }
                 Err(error) => Err(error),
             },
-            Work::Judge { link, reading } => {
+            Work::Check { link, reading } => {
                 check(number, link.map_or_else(|| Source::File(attachment.to_vec()), Source::Link), reading, "")
             }
             Work::JudgeMapped { reading, mapping } => {

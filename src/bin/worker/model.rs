@@ -54,7 +54,7 @@ fn protocol_request(text: &str, states_max: u32) -> Option<CheckRequest> {
     Some(CheckRequest {
         properties: ids.filter(|id| only.is_empty() || only == *id).map(str::to_owned).collect(),
         faults: faults.to_owned(),
-        timers: if timers == "any" { TimerRule::Any } else { TimerRule::Patient },
+        timers: if timers == "any" { TimerRule::Any } else { TimerRule::WhenIdle },
         bounds: Bounds { states_max, ..Bounds::default() },
         ..CheckRequest::of(&link)
     })

@@ -63,7 +63,7 @@ pub fn ComparisonPage(ComparisonPageProps { app, comparison }: &ComparisonPagePr
             move || runner.shut_down()
         });
     }
-    let protocols = || comparison.0.ways.iter().map(|strategy| strategy.protocol).collect::<Vec<_>>().join(" ");
+    let protocols = || comparison.0.strategies.iter().map(|strategy| strategy.protocol).collect::<Vec<_>>().join(" ");
     let searched = use_chunks(comparison.0.searched.map(|_| protocols())).then(|| {
         html! { <model_checked::ModelCheckedTable key={comparison.0.id} app={app.clone()} comparison={*comparison} /> }
     });
@@ -141,7 +141,7 @@ impl<'a> TrialResults<'a> {
     }
 
     fn rows(self) -> impl Iterator<Item = Row<'a>> {
-        self.comparison.ways.iter().enumerate().flat_map(move |(strategy_index, strategy)| {
+        self.comparison.strategies.iter().enumerate().flat_map(move |(strategy_index, strategy)| {
             self.trial().loads.iter().enumerate().map(move |(index, load)| {
                 let cell =
                     |compared: &'a ComparisonTable| compared.cell(self.comparison, self.index, strategy_index, index);

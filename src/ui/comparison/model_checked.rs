@@ -83,7 +83,7 @@ pub fn ModelCheckedTable(ModelCheckedTableProps { app, comparison }: &ModelCheck
                         <th scope="col">{ translate(&Text::new("Strategy", "方案")) }</th>
                         { for searched.situations.iter().map(|situation| html! { <th scope="col">{ translate(&situation.load.name) }</th> }) }
                     </tr></thead>
-                    <tbody>{ for comparison.0.ways.iter().enumerate().map(|(row, strategy)| html! {
+                    <tbody>{ for comparison.0.strategies.iter().enumerate().map(|(row, strategy)| html! {
                         <tr><th scope="row">{ translate(&strategy.name) }</th>{ for searched.situations.iter().enumerate().map(|column| cell(row, column)) }</tr>
                     }) }</tbody>
                 </table>

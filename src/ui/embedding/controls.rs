@@ -9,7 +9,7 @@ use yew::prelude::*;
 
 /// Restores the author's run after the reader has edited it.
 pub fn restore_button(app: &AppContext) -> Html {
-    let player = &app.state.bench;
+    let player = &app.state.player;
     // A sandbox starts over in Live.
     if *player.author == player.run.scenario || player.is_sandbox() {
         return Html::default();
@@ -30,7 +30,7 @@ pub fn full_page_link(app: &AppContext) -> Html {
 
 /// The section that the link selects, below the controls.
 pub fn section(app: &AppContext) -> Html {
-    let Some(section) = app.state.bench.section else { return Html::default() };
+    let Some(section) = app.state.player.section else { return Html::default() };
     html! {
         <section class="section" id="section" tabindex="0" aria-label={app.text(&section.title())}>
             { content(app, section) }

@@ -27,12 +27,12 @@ fn limited(state: &State, height: u32) -> u32 {
 
 fn of_picture(state: &State, orientation: Orientation, width: f64) -> f64 {
     match state.chosen_diagram() {
-        Diagram::Timeline => Layout::height(&state.bench.run, orientation, width),
+        Diagram::Timeline => Layout::height(&state.player.run, orientation, width),
         Diagram::Pair => state
-            .bench
+            .player
             .other_run()
-            .map_or(0.0, |other| stage::pair_height(&state.bench.run, other, width - SCROLLBAR_PX, state.language)),
-        picture => stage::height(&state.bench.run, picture, width - SCROLLBAR_PX, state.language),
+            .map_or(0.0, |other| stage::pair_height(&state.player.run, other, width - SCROLLBAR_PX, state.language)),
+        picture => stage::height(&state.player.run, picture, width - SCROLLBAR_PX, state.language),
     }
 }
 
@@ -45,7 +45,7 @@ pub fn measured(state: &State) -> Option<u32> {
 
     let flow = environment::element(FLOW_ID).filter(|flow| flow.client_width() > 0)?;
     let is_phone = environment::breakpoint(true) == Breakpoint::Phone;
-    if state.bench.suited_picture == Diagram::Live {
+    if state.player.suited_picture == Diagram::Live {
         return Some(if is_phone { LIVE_PX.1 } else { LIVE_PX.0 });
     }
 
@@ -64,14 +64,14 @@ pub fn estimated(state: &State, has_section: bool) -> u32 {
     const CONTROLS_PX: f64 = 108.0;
     const LISTING_PX: f64 = 34.0;
     const NOTICE_PX: f64 = 28.0;
-    if state.bench.is_sandbox() || state.chosen_diagram() == Diagram::Live {
+    if state.player.is_sandbox() || state.chosen_diagram() == Diagram::Live {
         return LIVE_PX.1;
     }
 
     let share = if has_section { WITH_SECTION } else { 1.0 };
-    let listing = if state.bench.run.scenario.own_source().is_some() { LISTING_PX } else { 0.0 };
+    let listing = if state.player.run.scenario.own_source().is_some() { LISTING_PX } else { 0.0 };
     let heights = SCREENS
         .map(|(orientation, width, header)| header + (of_picture(state, orientation, width) + CONTROLS_PX) * share);
-    let notice = if state.bench.run.figure_edits().is_some() { NOTICE_PX } else { 0.0 };
+    let notice = if state.player.run.figure_edits().is_some() { NOTICE_PX } else { 0.0 };
     limited(state, ((heights[0].max(heights[1]) + listing + notice) as u32).next_multiple_of(20))
 }

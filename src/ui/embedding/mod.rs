@@ -72,7 +72,7 @@ pub fn sync(embedding: &RefCell<Option<Embedding>>, app: &AppContext) {
         host.report_changes(&app.state);
     }
     embedding.observe(app);
-    embedding.seek_animation.follow(&app.state.bench, &app.playhead);
+    embedding.seek_animation.follow(&app.state.player, &app.playhead);
     if !(app.state.frame.repeats && has_played(&app.state)) || app.state.still || is_poster {
         embedding.restart = None;
     } else if embedding.restart.is_none() {
@@ -133,7 +133,7 @@ impl Embedding {
 
     /// Reports the height for a new run, and whenever its picture changes size.
     fn observe(&mut self, app: &AppContext) {
-        let run = app.state.place.sql_query().is_none().then(|| app.state.bench.run.clone());
+        let run = app.state.route.sql_query().is_none().then(|| app.state.player.run.clone());
         if self.observed.as_ref().is_some_and(|(observed, observer)| *observed == run && observer.is_some()) {
             return;
         }
@@ -160,13 +160,13 @@ fn is_from_host(event: &MessageEvent) -> bool {
 impl Host {
     /// Reports changes since the last call, once the scene is up to date.
     fn report_changes(&mut self, state: &State) {
-        let player = &state.bench;
+        let player = &state.player;
         if player.behind {
             return;
         }
         let link = address::here(state);
         let scenario = &player.run.scenario;
-        let is_sql = state.place.sql_query().is_some();
+        let is_sql = state.route.sql_query().is_some();
         // A sandbox moves its horizon by itself, which is no edit.
         if let Some(reported) = self.reported.scenario.as_mut().filter(|_| player.is_sandbox()) {
             reported.until = scenario.until;

@@ -18,7 +18,7 @@ impl Poster {
 
     pub fn show(&self, dispatcher: &Dispatcher) {
         let state = dispatcher.state();
-        let player = &state.bench;
+        let player = &state.player;
         self.playhead.set(self.playhead.get().or(Some(player.cursor)));
         mark_document(true);
         let end = if player.range.to.is_some() { player.plays_to() } else { player.resting_event() };

@@ -36,7 +36,7 @@ impl Position {
 
 #[component]
 pub fn Reveal(AppProps { app }: &AppProps) -> Html {
-    let player = &app.state.bench;
+    let player = &app.state.player;
     let container = use_node_ref();
     let size = use_size(&container);
     let width = size.map(|(width, _)| width);

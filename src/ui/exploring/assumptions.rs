@@ -22,7 +22,7 @@ fn assume(assumed: Assumed) -> Action {
 #[component]
 pub fn AssumptionsForm(AppProps { app }: &AppProps) -> Html {
     let draft = use_state_eq(Draft::default);
-    let (run, _) = own_run(&app.state.bench);
+    let (run, _) = own_run(&app.state.player);
     let Scenario { protocol, values, faults, .. } = &run.scenario;
     let topology = &run.topology;
     let now = in_force(&run.scenario, topology);

@@ -9,5 +9,5 @@ use yew::prelude::*;
 /// A click handler that starts a task about the run on the screen.
 pub fn start_search(app: &AppContext, asked: fn(&PlayerState) -> SubmittedTask) -> Callback<MouseEvent> {
     let dispatcher = app.dispatcher.clone();
-    app.dispatcher.on(move |_: MouseEvent| Action::Explore(Command::Ask(Box::new(asked(&dispatcher.state().bench)))))
+    app.dispatcher.on(move |_: MouseEvent| Action::Explore(Command::Ask(Box::new(asked(&dispatcher.state().player)))))
 }

@@ -21,19 +21,19 @@ pub const CAUSE_ID: &str = "found-run";
 pub fn Cause(AppProps { app }: &AppProps) -> Html {
     // The other searches are below the run, so the page must scroll back to it.
     let takes_focus = app.state.default_search().is_none();
-    use_effect_with(app.state.bench.run.clone(), move |_| {
+    use_effect_with(app.state.player.run.clone(), move |_| {
         if takes_focus {
             environment::focus(CAUSE_ID);
         }
     });
-    let Some(saved) = &app.state.bench.beside else { return Html::default() };
+    let Some(saved) = &app.state.player.saved_run else { return Html::default() };
     let label = app.text(&Text::new("Counterexample", "反例"));
     let why = &saved.why;
     html! {
         <section class="trial" id={CAUSE_ID} tabindex="-1" aria-label={label.clone()}>
             <p class="why"><b>{ label }{ app.text(&Text::new(": ", "：")) }</b>{ app.text(&say!("{why}.", "{why:#}。")) }</p>
             <ul class="added">
-                { for differences(saved, &app.state.bench.run).into_iter().map(|(what, event)| html! {
+                { for differences(saved, &app.state.player.run).into_iter().map(|(what, event)| html! {
                     <li>{ difference(app, &what, event) }</li>
                 }) }
                 if let Some(threshold) = threshold(app) { <li class="threshold">{ app.text(threshold) }</li> }
@@ -75,7 +75,7 @@ pub fn CounterexampleActions(AppProps { app }: &AppProps) -> Html {
 
 /// How long the faults of the counterexample on the screen must last.
 fn threshold(app: &AppContext) -> Option<&Text> {
-    let property = app.state.bench.run.asked()?.property;
+    let property = app.state.player.run.asked()?.property;
     app.state.inquiry.as_ref()?.answer.as_ref()?.verdicts()?.row(property.id)?.threshold.as_ref()
 }
 

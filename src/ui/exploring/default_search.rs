@@ -23,8 +23,8 @@ const TITLE: Text = Text::new("Verdicts", "搜索结论");
 /// The latest report and the verdicts that it justifies.
 pub fn reported(inquiry: &Inquiry) -> Option<(&DefaultSearchReport, Cow<'_, Verdicts>)> {
     let Some(TaskResult::Searched(report)) = &inquiry.answer else { return None };
-    let verdicts = match inquiry.course {
-        SearchPhase::UnderWay | SearchPhase::Answered => Cow::Borrowed(&report.verdicts),
+    let verdicts = match inquiry.phase {
+        SearchPhase::InProgress | SearchPhase::Answered => Cow::Borrowed(&report.verdicts),
         SearchPhase::Stopped | SearchPhase::Lost => Cow::Owned(report.verdicts_when_cancelled()),
     };
     Some((report, verdicts))
@@ -36,8 +36,8 @@ fn status(inquiry: &Inquiry) -> (Option<Verdict>, Text) {
         return (None, inquiry.said().unwrap_or(Text::new("Starting the search…", "正在启动搜索…")));
     };
     let (verdict, headline) = verdicts.headline(&inquiry.asked.scenario);
-    match inquiry.course {
-        SearchPhase::UnderWay => (Some(verdict).filter(|it| *it == Verdict::Violated), report.summary.clone()),
+    match inquiry.phase {
+        SearchPhase::InProgress => (Some(verdict).filter(|it| *it == Verdict::Violated), report.summary.clone()),
         SearchPhase::Lost => (Some(verdict), inquiry.said().unwrap_or(headline)),
         SearchPhase::Answered => (Some(report.brief.verdict), report.brief.result.clone()),
         SearchPhase::Stopped => (Some(verdict), headline),
@@ -71,7 +71,7 @@ pub fn ResultPanel(AppProps { app }: &AppProps) -> Html {
                 aria-label={app.text(&Text::new("Search budget used", "已用的搜索预算"))} />
             <div class="result-body" tabindex="0" role="group" aria-label={app.text(&TITLE)}>
                 if let Some((report, verdicts)) = &reported {
-                    if inquiry.course == SearchPhase::Answered {
+                    if inquiry.phase == SearchPhase::Answered {
                         <div class="brief">{ for report.brief.sentences().map(|it| html! { <p>{ app.text(it) }</p> }) }</div>
                     }
                     { untriggered(app, report) }
@@ -106,7 +106,7 @@ pub fn ShowResult(AppProps { app }: &AppProps) -> Html {
             Action::Explore(Command::ShowResult(shows))
         })
     };
-    let run = match app.state.bench.beside {
+    let run = match app.state.player.saved_run {
         Some(_) => Text::new("Show the counterexample", "查看反例"),
         None => Text::new("Show the run", "查看运行"),
     };

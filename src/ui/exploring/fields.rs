@@ -35,7 +35,7 @@ fn chosen(event: &Event) -> String {
 }
 
 fn protocol(app: &AppContext) -> &'static dyn Protocol {
-    app.state.bench.run.scenario.protocol
+    app.state.player.run.scenario.protocol
 }
 
 fn radios<Value: Copy + PartialEq + 'static>(
@@ -97,7 +97,7 @@ pub fn modes(app: &AppContext, form_state: &FormHandle) -> Html {
         (Mode::Orders, "orders", Text::new("All interleavings (model checking)", "所有交错执行（模型检查）")),
         (Mode::Seeds, "seeds", Text::new("Seed sweep", "多种子采样")),
     ];
-    let has_load = LoadTest::is_possible(&app.state.bench.run.scenario);
+    let has_load = LoadTest::is_possible(&app.state.player.run.scenario);
     let load = (Mode::Load, "load", Text::new("Load test", "压测"));
     let modes: Vec<_> = modes.into_iter().chain(has_load.then_some(load)).collect();
     let legend = ("way", Text::new("Search mode", "搜索方式"));
@@ -109,7 +109,7 @@ pub fn modes(app: &AppContext, form_state: &FormHandle) -> Html {
 }
 
 pub fn properties(app: &AppContext, form_state: &FormHandle) -> Html {
-    let scenario = &app.state.bench.run.scenario;
+    let scenario = &app.state.player.run.scenario;
     let asked = |kind| kind != PropertyKind::Sometimes || form_state.mode == Mode::Orders;
     let properties = scenario.properties().filter(|property| asked(property.kind));
     let any = (None, Text::new("Any safety property", "所有安全性质"));
@@ -153,7 +153,7 @@ pub fn fault_budget(app: &AppContext, form_state: &FormHandle) -> Html {
 }
 
 pub fn start_time(app: &AppContext, form_state: &FormHandle) -> Html {
-    let at = instant(app.state.bench.at());
+    let at = instant(app.state.player.at());
     let places = [
         (false, "start", Text::new("Anywhere in the run", "整个运行过程")),
         (true, "here", say!("After the playhead ({at})", "当前时刻（{at}）之后")),
@@ -165,7 +165,7 @@ pub fn start_time(app: &AppContext, form_state: &FormHandle) -> Html {
 pub fn timers(app: &AppContext, form_state: &FormHandle) -> Html {
     let rules = [
         (
-            TimerRule::Patient,
+            TimerRule::WhenIdle,
             "patient",
             Text::new("Only when nothing else can happen (patient)", "没有其他事件可发生时（patient）"),
         ),

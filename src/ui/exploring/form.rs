@@ -61,7 +61,7 @@ pub fn asked(player: &PlayerState, from_here: bool) -> SubmittedTask {
 impl FormState {
     /// The defaults. They include the original scenario's fault types, even if the user has removed those faults.
     pub fn of(player: &PlayerState) -> FormState {
-        let began = player.entry.and_then(|spec| CATALOGUE.scenario_of(spec.0));
+        let began = player.scenario_spec.and_then(|spec| CATALOGUE.scenario_of(spec.0));
         let began = began.iter().flat_map(|scenario| &scenario.faults);
         let (kinds, at_most) = FaultKind::usual(began.chain(&player.run.scenario.faults));
         FormState {
@@ -70,7 +70,7 @@ impl FormState {
             kinds,
             at_most,
             from_here: false,
-            timers: TimerRule::Patient,
+            timers: TimerRule::WhenIdle,
             bounds: model_check::Bounds::default(),
             seeds: SEEDS,
             requests: REQUESTS_MAX,
@@ -139,14 +139,14 @@ pub type FormHandle = UseStateHandle<FormState>;
 
 #[component]
 pub fn Form(AppProps { app }: &AppProps) -> Html {
-    let form_state = use_state_eq(|| FormState::of(&app.state.bench));
-    let obstacle = form_state.obstacle(&app.state.bench.run.scenario);
+    let form_state = use_state_eq(|| FormState::of(&app.state.player));
+    let obstacle = form_state.obstacle(&app.state.player.run.scenario);
     let onsubmit = {
         let app = app.clone();
         let form_state = form_state.clone();
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
-            app.dispatcher.emit(Action::Explore(Command::Ask(Box::new(form_state.asked(&app.now().state.bench)))));
+            app.dispatcher.emit(Action::Explore(Command::Ask(Box::new(form_state.asked(&app.now().state.player)))));
         })
     };
     let translate = |en, zh| app.text(&Text::new(en, zh));
@@ -186,13 +186,13 @@ pub fn Form(AppProps { app }: &AppProps) -> Html {
 /// Toggles the fault strip under the scrubber.
 fn strip_switch(app: &AppContext) -> Html {
     let open = app.state.strip.is_some();
-    if !open && app.state.bench.run.scenario.schedule.is_some() {
+    if !open && app.state.player.run.scenario.schedule.is_some() {
         return Html::default();
     }
     let dispatcher = app.dispatcher.clone();
     let on_press = app.dispatcher.on(move |_: MouseEvent| {
         let state = dispatcher.state();
-        let asked = strip_request(&state.bench).filter(|_| state.strip.is_none());
+        let asked = strip_request(&state.player).filter(|_| state.strip.is_none());
         Action::Explore(asked.map_or(Command::CloseStrip, |asked| Command::Ask(Box::new(asked))))
     });
     html! {

@@ -16,7 +16,7 @@ use yew::prelude::*;
 
 /// Empty if the protocol has no mistakes.
 pub fn gallery(app: &AppContext) -> Html {
-    let protocol = app.state.bench.run.scenario.protocol;
+    let protocol = app.state.player.run.scenario.protocol;
     let all = protocol
         .parameters()
         .iter()
@@ -38,7 +38,7 @@ pub fn gallery(app: &AppContext) -> Html {
 }
 
 fn row(app: &AppContext, parameter: &'static Parameter, mistake: &'static Choice) -> Html {
-    let player = &app.state.bench;
+    let player = &app.state.player;
     let protocol = player.run.scenario.protocol;
     // Mistake keys are unique only within a parameter.
     let mistake_key = (parameter.key, mistake.key);
@@ -49,7 +49,7 @@ fn row(app: &AppContext, parameter: &'static Parameter, mistake: &'static Choice
             task,
             scenario,
             from: None,
-            entry: None,
+            scenario_spec: None,
             mistake: Some(mistake_key),
         })))
     });
@@ -87,14 +87,14 @@ fn row(app: &AppContext, parameter: &'static Parameter, mistake: &'static Choice
 
 /// A link to the catalogue's scenario for the mistake, in case a short search does not find it.
 fn recorded(app: &AppContext, parameter: &Parameter, mistake: &Choice) -> Html {
-    let protocol = app.state.bench.run.scenario.protocol;
+    let protocol = app.state.player.run.scenario.protocol;
     let Some((prefix, listed)) = SearchRequest::recorded(CATALOGUE, protocol, parameter, mistake) else {
         return Html::default();
     };
     html! {
         <p>
             { app.text(&prefix) }
-            <a href={address::of_scenario(listed.entry.id)}>{ app.text(&listed.entry.question) }</a>
+            <a href={address::of_scenario(listed.scenario_spec.id)}>{ app.text(&listed.scenario_spec.question) }</a>
         </p>
     }
 }

@@ -13,7 +13,7 @@ use yew::prelude::*;
 pub fn button(app: &AppContext, id: &'static str) -> Html {
     let onclick = start_search(app, |player| SubmittedTask::about(player, |link| Task::Mutate(Request::of(link))));
     html! {
-        if app.state.bench.run.scenario.own_source().is_some() {
+        if app.state.player.run.scenario.own_source().is_some() {
             <button class="button" {id} {onclick}>{ app.text(&MutationReport::TITLE) }</button>
         }
     }

@@ -27,8 +27,8 @@ pub fn next_steps(app: &AppContext, inquiry: &Inquiry) -> Html {
     };
     let parameters =
         |asked: SubmittedTask| app.dispatcher.on(move |_| Action::Explore(Command::Ask(Box::new(asked.clone()))));
-    let search = match inquiry.course {
-        SearchPhase::UnderWay => Some(button(
+    let search = match inquiry.phase {
+        SearchPhase::InProgress => Some(button(
             "search-stop",
             Text::new("Cancel", "取消"),
             app.dispatcher.on(|_| Action::Explore(Command::Stop)),
@@ -122,7 +122,7 @@ fn copy_button(app: &AppContext) -> Html {
         });
         clipboard::copy(text, copied);
     });
-    let has_code = app.state.bench.run.scenario.own_source().is_some();
+    let has_code = app.state.player.run.scenario.own_source().is_some();
     html! {
         <>
             <button class="button" id="copy-verdicts" {onclick}>{ app.text(&Text::new("Copy as Markdown", "复制为 Markdown")) }</button>
@@ -136,18 +136,21 @@ fn copy_button(app: &AppContext) -> Html {
 fn markdown(app: &AppContext) -> Option<String> {
     let inquiry = app.state.default_search()?;
     let (report, verdicts) = reported(inquiry)?;
-    let SubmittedTask { scenario, entry, .. } = &inquiry.asked;
+    let SubmittedTask { scenario, scenario_spec, .. } = &inquiry.asked;
     let url = |link: Link| environment::site_url() + &link.fragment();
     let counterexample_url = |found: &Counterexample| {
         let run = inquiry.opening_of(found).map(|opening| opening.run());
         run.map_or_else(String::new, |run| url(Link::of(run.scenario.clone()).sharing(&run, None)))
     };
-    let design =
-        Link { entry: entry.map(|entry| entry.0), view: vec![SEARCH.to_owned()], ..Link::of(scenario.clone()) };
+    let design = Link {
+        scenario_spec: scenario_spec.map(|scenario_spec| scenario_spec.0),
+        view: vec![SEARCH.to_owned()],
+        ..Link::of(scenario.clone())
+    };
     let matters = |limit: &&Text| verdicts.rows.iter().any(|row| limits_of(scenario, &row.property).contains(limit));
     let limits: Vec<&Text> = scenario.protocol.not_modelled().iter().filter(matters).collect();
     let review = Review {
-        title: &heading(&app.state.bench).0,
+        title: &heading(&app.state.player).0,
         scenario,
         url: &url(design),
         verdicts: &verdicts,
@@ -158,6 +161,6 @@ fn markdown(app: &AppContext) -> Option<String> {
 
     let first = verdicts.rows.iter().find_map(|row| inquiry.opening_of(row.counterexample.as_ref()?));
     let text =
-        if inquiry.course == SearchPhase::Answered { review.with_brief(&report.brief) } else { review.to_markdown() };
+        if inquiry.phase == SearchPhase::Answered { review.with_brief(&report.brief) } else { review.to_markdown() };
     Some(text + &first.map_or_else(String::new, |opening| review.steps(&opening.run())))
 }

@@ -51,7 +51,7 @@ pub fn Explore(AppProps { app }: &AppProps) -> Html {
 
 /// The searches that need no options.
 fn actions(app: &AppContext) -> Html {
-    let player = &app.state.bench;
+    let player = &app.state.player;
     let whole = start_search(app, |player| SubmittedTask::default_search(player, None));
     let from_playhead =
         start_search(app, |player| SubmittedTask::default_search(player, player.position().last_complete_instant()));

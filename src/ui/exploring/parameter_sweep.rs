@@ -94,7 +94,7 @@ fn Axes(AxesProps { app, axes }: &AxesProps) -> Html {
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
             let mut bad = None;
-            let asked = SubmittedTask::about(&app.now().state.bench, |link| {
+            let asked = SubmittedTask::about(&app.now().state.player, |link| {
                 let request = Request { axes: (*draft).clone(), ..Request::of(link) };
                 bad = Sweep::new(&request, Share::WHOLE, CATALOGUE).err().map(|bad| bad.sentence());
                 Task::Sweep(request)
@@ -127,7 +127,7 @@ fn with_key(mut axes: Vec<Axis>, index: usize, key: String, scenario: &Scenario)
 }
 
 fn axis(app: &AppContext, draft: &UseStateHandle<Vec<Axis>>, index: usize, legend: Text) -> Html {
-    let scenario = app.state.bench.run.scenario.clone();
+    let scenario = app.state.player.run.scenario.clone();
     let current = draft.get(index);
     let option = |dimension: Dimension| {
         let selected = current.is_some_and(|axis| axis.key == dimension.key());

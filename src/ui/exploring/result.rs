@@ -34,7 +34,7 @@ pub fn answer(app: &AppContext, inquiry: &Inquiry) -> Html {
 /// The result of a search that was chosen in the form, or of any search before its first report.
 fn advanced(app: &AppContext, inquiry: &Inquiry) -> Html {
     let found = inquiry.found().filter(|_| !inquiry.is_in_progress());
-    let broken = inquiry.broken().filter(|_| inquiry.course == SearchPhase::Answered);
+    let broken = inquiry.broken().filter(|_| inquiry.phase == SearchPhase::Answered);
     let verdicts = inquiry.answer.as_ref().and_then(TaskResult::verdicts).filter(|_| !inquiry.is_in_progress());
     html! {
         <>
@@ -122,7 +122,7 @@ fn question(app: &AppContext, inquiry: &Inquiry) -> Html {
 
 /// A warning if the run has been changed since the search.
 fn stale(app: &AppContext, inquiry: &Inquiry) -> Html {
-    let (own, _) = own_run(&app.state.bench);
+    let (own, _) = own_run(&app.state.player);
     let warning =
         Text::new("This result is for a different run than the one shown.", "该结果来自另一次运行，而非当前运行。");
     html! {

@@ -30,7 +30,7 @@ pub fn scope(app: &AppContext, inquiry: &Inquiry) -> Html {
     let scenario = &inquiry.asked.scenario;
     let reported = reported(inquiry);
     let verdicts = reported.as_ref().map(|(_, verdicts)| &**verdicts);
-    let finished = reported.as_ref().filter(|_| inquiry.course == SearchPhase::Answered).map(|(report, _)| *report);
+    let finished = reported.as_ref().filter(|_| inquiry.phase == SearchPhase::Answered).map(|(report, _)| *report);
     let assumed = finished.and_then(|it| it.verdicts.assumptions.clone()).unwrap_or_else(|| statement(scenario));
 
     let from = inquiry.asked.from.map(instant);

@@ -50,7 +50,7 @@ fn share(app: &AppContext, inquiry: &Inquiry, tally: &Tally) -> Html {
     let first = tally.violated_first.zip(inquiry.property(&tally.id));
     let open = first.map(|(seed, property)| {
         let scenario = long_enough(Scenario { seed, ..inquiry.asked.scenario.clone() });
-        let opening = Opening { scenario, entry: inquiry.asked.entry, property };
+        let opening = Opening { scenario, scenario_spec: inquiry.asked.scenario_spec, property };
         let on_press =
             app.dispatcher.on(move |_: MouseEvent| Action::Explore(Command::Open(Box::new(opening.clone()))));
         html! {

@@ -61,11 +61,11 @@ fn segments(reached: &[(Instant, Reached)]) -> Vec<Segment> {
 pub fn strip(app: &AppContext) -> Html {
     let Some(inquiry) = &app.state.strip else { return Html::default() };
     let translate = |en, zh| app.text(&Text::new(en, zh));
-    let player = &app.state.bench;
+    let player = &app.state.player;
     let close = app.dispatcher.on(|_: MouseEvent| Action::Explore(Command::CloseStrip));
     // An edit invalidates the result.
     let again = inquiry.asked.scenario != player.run.scenario
-        || matches!(inquiry.course, SearchPhase::Stopped | SearchPhase::Lost);
+        || matches!(inquiry.phase, SearchPhase::Stopped | SearchPhase::Lost);
     let parameters = strip_request(player)
         .filter(|_| again)
         .map(|asked| app.dispatcher.on(move |_: MouseEvent| Action::Explore(Command::Ask(Box::new(asked.clone())))));
@@ -94,7 +94,7 @@ pub fn strip(app: &AppContext) -> Html {
 
 /// A segment, with one cross per fault. A click seeks to its last key step, the last point at which that many suffice.
 fn draw(app: &AppContext, segment: &Segment) -> Html {
-    let player = &app.state.bench;
+    let player = &app.state.player;
     let percent = |at: Instant| 100.0 * player.axis.px(at) / player.axis.length().max(1.0);
     let left = percent(segment.from);
     let right = segment.to.map_or(100.0, percent);
@@ -111,7 +111,7 @@ fn draw(app: &AppContext, segment: &Segment) -> Html {
             let most = IN_ALL_DEFAULT;
             ("–".to_owned(), "stands", say!("no violation with up to {most} faults", "{most} 个故障以内未发现反例"))
         }
-        Reached::NotJudged => {
+        Reached::Undecided => {
             ("?".to_owned(), "waits", Text::new("inconclusive: search limit reached", "无结论：已达搜索上限"))
         }
     };

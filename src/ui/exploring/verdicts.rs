@@ -11,7 +11,7 @@ use yew::prelude::*;
 
 /// The ID of the property whose violation is in the picture.
 pub fn shown_violation(app: &AppContext) -> Option<&'static str> {
-    app.state.bench.run.asked().filter(|asked| fails(asked)).map(|asked| asked.property.id)
+    app.state.player.run.asked().filter(|asked| fails(asked)).map(|asked| asked.property.id)
 }
 
 /// While the search `is_running`, only its counterexamples are final.

@@ -13,7 +13,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 pub fn earlier(app: &AppContext) -> Html {
-    let earlier = &app.state.bench.earlier;
+    let earlier = &app.state.player.earlier;
     if earlier.is_empty() {
         return Html::default();
     }

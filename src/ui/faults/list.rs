@@ -15,7 +15,7 @@ use yew::prelude::*;
 #[component]
 pub fn FaultList(AppProps { app }: &AppProps) -> Html {
     let draft_state = use_state_eq(Draft::default);
-    let run = &app.state.bench.run;
+    let run = &app.state.player.run;
     let notation = Notation::new(run.scenario.protocol, &run.topology);
     let faults = &run.scenario.faults;
     html! {
@@ -33,8 +33,8 @@ pub fn FaultList(AppProps { app }: &AppProps) -> Html {
 
 /// Parses a typed fault against the current run's nodes and messages.
 fn parse_fault(app: &AppContext, text: &str) -> Result<Fault, Text> {
-    let run = &app.state.bench.run;
-    let notation = Notation::new(run.scenario.protocol, &run.topology).with_now(app.state.bench.at());
+    let run = &app.state.player.run;
+    let notation = Notation::new(run.scenario.protocol, &run.topology).with_now(app.state.player.at());
     notation.fault(&time(text)).map_err(|bad| bad.sentence())
 }
 
@@ -43,9 +43,9 @@ fn apply_row(app: &AppContext, index: usize) -> Callback<String, Option<Text>> {
     let app = app.clone();
     Callback::from(move |text: String| match parse_fault(&app.now(), &text) {
         // The user only tabbed through the empty row.
-        _ if text.is_empty() && index >= app.state.bench.run.scenario.faults.len() => None,
+        _ if text.is_empty() && index >= app.state.player.run.scenario.faults.len() => None,
         Ok(fault) => {
-            let change = if index < app.state.bench.run.scenario.faults.len() {
+            let change = if index < app.state.player.run.scenario.faults.len() {
                 ScenarioEdit::Replace(index, fault)
             } else {
                 ScenarioEdit::Add(vec![fault])
@@ -58,11 +58,11 @@ fn apply_row(app: &AppContext, index: usize) -> Callback<String, Option<Text>> {
 }
 
 fn row(app: &AppContext, draft_state: &DraftHandle, index: usize, fault: &Fault, text: String) -> Html {
-    let run = &app.state.bench.run;
+    let run = &app.state.player.run;
     let sentence = Words::new(run.scenario.protocol, &run.topology).fault(fault);
     let applied = run.trace.applied(index as FaultIndex);
     let read_only = app.state.frame.read_only;
-    let is_new = is_new(app.state.bench.beside.as_deref(), run, index);
+    let is_new = is_new(app.state.player.saved_run.as_deref(), run, index);
     let input = field(draft_state, &format!("fault-{index}"), text.clone(), apply_row(app, index));
     let problem = input.error.map(|why| app.text(&why));
     let remove = app.dispatcher.on(move |_: MouseEvent| Action::Change(ScenarioEdit::Remove(index)));

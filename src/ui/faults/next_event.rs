@@ -38,7 +38,7 @@ pub fn list(app: &AppContext) -> Html {
 
 #[component]
 fn NextEvents(AppProps { app }: &AppProps) -> Html {
-    let player = &app.state.bench;
+    let player = &app.state.player;
     let run = &player.run;
     let next = use_memo((run.clone(), player.cursor), |(run, cursor)| Next::after(run, *cursor));
     let outcomes = use_outcomes(app, &next);
@@ -78,11 +78,11 @@ struct Outcomes {
 fn use_outcomes(app: &AppContext, next: &Rc<Option<Next>>) -> UseStateHandle<Outcomes> {
     let outcomes = use_state(|| Outcomes { of: next.clone(), known: Vec::new() });
     let slot = *use_memo((), |()| scheduler::slot());
-    let player = &app.state.bench;
+    let player = &app.state.player;
     let of = next.clone();
     let outcomes_handle = outcomes.clone();
     use_effect_with((player.run.clone(), player.cursor), move |(run, _)| {
-        let possible_events = of.as_ref().as_ref().map_or(&[][..], |next| &next.prospects[..]);
+        let possible_events = of.as_ref().as_ref().map_or(&[][..], |next| &next.possible_events[..]);
         let mut endings = Endings::new(run, possible_events);
         scheduler::schedule(Priority::Detail, Cost::Renders, slot, move || {
             let before = endings.known().len();
@@ -112,7 +112,7 @@ fn keys(app: &AppContext, next: &Rc<Option<Next>>) -> Callback<KeyboardEvent> {
             return;
         }
         let key = event.key();
-        let numbered = |number: usize| next.as_ref().as_ref()?.prospects.get(number.checked_sub(1)?);
+        let numbered = |number: usize| next.as_ref().as_ref()?.possible_events.get(number.checked_sub(1)?);
         match (key.parse().ok().and_then(numbered), key.as_str()) {
             (Some(possible), _) => dispatcher.emit(Action::Choose(Command::Choose(possible.fault.clone()))),
             (None, "Backspace") => dispatcher.emit(Action::Choose(Command::TakeBack)),
@@ -126,7 +126,7 @@ fn keys(app: &AppContext, next: &Rc<Option<Next>>) -> Callback<KeyboardEvent> {
 
 /// The choices made so far. The last can be undone.
 fn steps(app: &AppContext, chosen: &[&Fault]) -> Html {
-    let run = &app.state.bench.run;
+    let run = &app.state.player.run;
     let words = Words::new(run.scenario.protocol, &run.topology);
     let Some(last) = chosen.len().checked_sub(1) else { return Html::default() };
     let undo = app.dispatcher.on(|_: MouseEvent| Action::Choose(Command::TakeBack));
@@ -147,13 +147,13 @@ fn steps(app: &AppContext, chosen: &[&Fault]) -> Html {
 }
 
 fn groups(app: &AppContext, next: &Next, outcomes: &[End]) -> Html {
-    if next.prospects.is_empty() {
+    if next.possible_events.is_empty() {
         return html! { <p class="muted">{ app.text(&NOTHING) }</p> };
     }
     let mut index = 0;
-    let groups = next.prospects.chunk_by(|one, other| one.group == other.group).map(|group| {
+    let groups = next.possible_events.chunk_by(|one, other| one.group == other.group).map(|group| {
         let title = app.text(&match group[0].group {
-            Group::UnderWay => Text::new("In flight", "在途消息"),
+            Group::InProgress => Text::new("In flight", "在途消息"),
             Group::Timers => Text::new("Timers", "定时器"),
             Group::Faults => Text::new("Faults", "故障"),
         });
@@ -199,7 +199,7 @@ fn row(app: &AppContext, possible: &PossibleEvent, number: usize, end: Option<&E
 pub fn numbers(flow: &FlowLayout, event: EventIndex) -> String {
     let trace = &flow.run.trace;
     let next = Next::after(flow.run, event).unwrap_or_default();
-    let numbered = next.prospects.iter().zip(1..).filter_map(|(possible, number)| match &possible.fault {
+    let numbered = next.possible_events.iter().zip(1..).filter_map(|(possible, number)| match &possible.fault {
         Some(Fault::First { action: Scheduled::Arrives(name), .. }) => {
             let index = trace.messages.iter().rposition(|message| message.name == *name)?;
             Some((number, index as MessageIndex))

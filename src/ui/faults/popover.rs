@@ -53,7 +53,7 @@ impl Default for MenuState {
 pub fn Popover(AppProps { app }: &AppProps) -> Html {
     let menu_state = use_state_eq(MenuState::default);
     let root = use_node_ref();
-    let (anchor, (head, mut offered)) = match &app.state.bench.popover {
+    let (anchor, (head, mut offered)) = match &app.state.player.popover {
         None => (Anchor::default(), (Html::default(), Vec::new())),
         Some(Open::Verbs(pointing)) => (pointing.anchor, for_targets(app, &menu_state, &pointing.targets)),
         Some(Open::Swept(sweep, anchor)) => (*anchor, for_sweep(app, sweep, *anchor)),
@@ -77,7 +77,7 @@ pub fn Popover(AppProps { app }: &AppProps) -> Html {
         let dispatcher = app.dispatcher.clone();
         let MenuState { target, place, duration, verb, shows_all } = *menu_state;
         let change = offered.get(verb).map(|verb| verb.change.clone());
-        let change = change.filter(|_| shows_all || app.state.bench.preview.is_some());
+        let change = change.filter(|_| shows_all || app.state.player.preview.is_some());
         use_effect_with((target, place, duration, shows_all), move |_| {
             if change.is_some() {
                 dispatcher.emit(Action::Preview(change));
@@ -114,7 +114,7 @@ fn fold(verbs: &mut Vec<Verb>, shows_all: bool) -> bool {
 /// The header and the menu items for the selected target.
 fn for_targets(app: &AppContext, menu_state: &UseStateHandle<MenuState>, targets: &[Target]) -> (Html, Vec<Verb>) {
     let MenuState { target: chosen, place, duration, .. } = **menu_state;
-    let player = &app.state.bench;
+    let player = &app.state.player;
     let target = targets[chosen.min(targets.len() - 1)];
     let words = Words::new(player.run.scenario.protocol, &player.run.topology);
     let name_of = |target: &Target| match target {
@@ -179,8 +179,8 @@ fn for_targets(app: &AppContext, menu_state: &UseStateHandle<MenuState>, targets
 
 /// A node's name, its status and every field of its card, at the playhead.
 fn node_state(app: &AppContext, node: NodeId) -> Html {
-    let run = &app.state.bench.run;
-    let scene = &app.state.bench.scene;
+    let run = &app.state.player.run;
+    let scene = &app.state.player.scene;
     let fields = scene.cards.get(node.index()).map_or(&[][..], |card| &card.fields[..]);
     html! {
         <>
@@ -222,7 +222,7 @@ fn select(class: &'static str, name: &str, chosen: usize, options: Vec<String>, 
 
 /// The header and the menu items for a dragged interval. A partition's sides are edited here.
 fn for_sweep(app: &AppContext, sweep: &Sweep, anchor: Anchor) -> (Html, Vec<Verb>) {
-    let player = &app.state.bench;
+    let player = &app.state.player;
     let head = match sweep {
         Sweep::Across { sides, .. } => {
             let toggle = |node: NodeId| {
@@ -340,7 +340,7 @@ fn menu(
 
 /// The previewed fault and, unless that would solve a puzzle for the reader, the verdicts that it would change.
 fn preview_summary(app: &AppContext) -> Html {
-    let player = &app.state.bench;
+    let player = &app.state.player;
     let Some(preview) = &player.preview else { return Html::default() };
     let what = html! { <p class="foreseen what">{ app.text(&preview.what) }</p> };
     if app.state.frame.is_puzzle {

@@ -26,7 +26,7 @@ pub(super) fn captions(editing: &Editing, figure: &Resolved, caption: &Text) -> 
 
     // Removing the figure's own caption takes an edit.
     let has_own = figure.answer().is_some() || figure.hint().is_some() || figure.run().origin().is_some();
-    let run = editing.app.state.bench.run.clone();
+    let run = editing.app.state.player.run.clone();
     let on_caption = move |caption: Text| {
         let is_unset = caption == Text::NONE && !has_own;
         let edit = Annotation::Caption(caption);
@@ -71,7 +71,7 @@ fn name_field(editing: &Editing, id: String, label: Text, (node, name): &(Name, 
 
 /// For a picture without columns to select: a field for each node, under its usual name.
 pub(super) fn names(editing: &Editing) -> Html {
-    let run = &editing.app.state.bench.run;
+    let run = &editing.app.state.player.run;
     let mut fields = Vec::new();
     for (node, spec) in (0..).map(NodeId).zip(&run.topology.nodes) {
         let named = (Name::from(spec.name), run.topology.display_name(node));

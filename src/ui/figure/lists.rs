@@ -64,7 +64,7 @@ pub(super) fn old_names(editing: &Editing, all: &[OldName]) -> Option<Html> {
             Some(edit) => html! {
                 <>
                     <span class="muted">{ "→ " }{ app.text(&old.proposal) }</span>
-                    { editing.button("replace", &Text::new("Use the new name", "改用新名称"), written(edit.clone(), &app.state.bench.run)) }
+                    { editing.button("replace", &Text::new("Use the new name", "改用新名称"), written(edit.clone(), &app.state.player.run)) }
                 </>
             },
             None => {

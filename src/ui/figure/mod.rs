@@ -53,7 +53,7 @@ impl Drawn {
 
         let mut frame = Frame::image(image.width_px.unwrap_or(WIDTH_PX).into(), app.language());
         frame.source = image.source(address);
-        if let Some(range) = EventRange::of(figure.run(), app.state.bench.range) {
+        if let Some(range) = EventRange::of(figure.run(), app.state.player.range) {
             frame.events = range.events();
         }
         let layout = if has_layout {
@@ -75,7 +75,7 @@ impl Drawn {
 
 #[component]
 pub fn Editor(AppProps { app }: &AppProps) -> Html {
-    let player = &app.state.bench;
+    let player = &app.state.player;
     let editing = use_editing(app);
     let selected = use_state_eq(|| None::<Selected>);
     let settings = use_state_eq(|| Settings { from_here: false, ..Settings::new(&app.state) });

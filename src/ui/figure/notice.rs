@@ -18,7 +18,7 @@ pub(super) fn to_review(count: usize) -> Text {
 
 #[component]
 pub fn Notice(AppProps { app }: &AppProps) -> Html {
-    let player = &app.state.bench;
+    let player = &app.state.player;
     let run = &player.run;
     // The editor covers this notice, and must not wait for it after each edit.
     let shown = (!app.state.shares).then(|| (run.clone(), player.compared.clone(), app.state.diagram()));
@@ -31,7 +31,7 @@ pub fn Notice(AppProps { app }: &AppProps) -> Html {
     let has_edits = is_edited || app.state.hidden_edits.is_some();
     let dispatcher = app.dispatcher.clone();
     let onclick = app.dispatcher.on(move |_: MouseEvent| {
-        if has_edits { Action::HideEdits(is_edited) } else { figure::restoring(&dispatcher.state().bench) }
+        if has_edits { Action::HideEdits(is_edited) } else { figure::restoring(&dispatcher.state().player) }
     });
     let words =
         if app.state.frame.embedded { Text::new("Edited by its author.", "此图经作者编辑。") } else { EDITED };

@@ -54,7 +54,7 @@ fn without(editing: &Editing, extra: Extra) -> Html {
 
 fn pair(editing: &Editing) -> Option<Html> {
     let app = &editing.app;
-    let player = &app.state.bench;
+    let player = &app.state.player;
     if player.other_run().is_none() && figure::pairing(player).is_none() {
         return None;
     }
@@ -68,7 +68,7 @@ fn pair(editing: &Editing) -> Option<Html> {
     let handler = editing.clone();
     let onchange = move |_: Event| {
         let state = handler.committed();
-        let action = if is_pair { Some(Action::Picture(Diagram::Steps)) } else { figure::pairing(&state.bench) };
+        let action = if is_pair { Some(Action::Picture(Diagram::Steps)) } else { figure::pairing(&state.player) };
         if let Some(action) = action {
             handler.then(action);
         }
@@ -78,7 +78,7 @@ fn pair(editing: &Editing) -> Option<Html> {
 
 /// Only an embed of rows can be revealed.
 pub(super) fn reveal(app: &AppContext, settings: &UseStateHandle<Settings>) -> Option<Html> {
-    if app.state.bench.is_sandbox() || !matches!(app.state.chosen_diagram(), Diagram::Steps | Diagram::Pair) {
+    if app.state.player.is_sandbox() || !matches!(app.state.chosen_diagram(), Diagram::Steps | Diagram::Pair) {
         return None;
     }
     let onchange = options::choose(settings, |settings, _: Event| settings.reveals ^= true);
@@ -91,7 +91,7 @@ fn can_undo(player: &PlayerState) -> bool {
 }
 
 pub(super) fn history(editing: &Editing) -> Html {
-    let player = &editing.app.state.bench;
+    let player = &editing.app.state.player;
     let has_edits = player.run.scenario.values.figure_edits().is_some();
     html! {
         <p class="figure-history">
@@ -129,7 +129,7 @@ pub(super) fn on_key(editing: &Editing) -> Callback<KeyboardEvent> {
         event.stop_propagation();
         if event.shift_key() {
             editing.then(Action::Redo);
-        } else if can_undo(&editing.committed().bench) {
+        } else if can_undo(&editing.committed().player) {
             editing.then(Action::Undo);
         }
     })

@@ -135,7 +135,7 @@ fn lines(app: &AppContext, key: &Key, indices: &[u32]) -> Html {
         let number = line.number;
         html! {
             <li>
-                <b>{ format!("{} {}", key.clients[operation.client.index()], app.text(&operation.says)) }</b>
+                <b>{ format!("{} {}", key.clients[operation.client.index()], app.text(&operation.text)) }</b>
                 <span>{ app.text(&say!("line {number}", "第 {number} 行")) }</span>
                 <code>{ line.text.clone() }</code>
             </li>

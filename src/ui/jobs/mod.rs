@@ -32,7 +32,7 @@ use yew::prelude::*;
 /// Finishes a partial run, runs the requested searches, and computes the scene at the playhead.
 #[hook]
 pub fn use_jobs(app: &AppContext) {
-    let player = &app.state.bench;
+    let player = &app.state.player;
     let slot = *use_memo((), |()| scheduler::slot());
     let runner = {
         let dispatcher = app.dispatcher.clone();

@@ -74,7 +74,7 @@ impl Canvas {
 
     /// Prepares the frames after the player's event. The stage stays when the user adds a fault.
     pub fn follow(&mut self, app: &AppContext, playback: &Playback, is_playing: bool) {
-        let player = &app.state.bench;
+        let player = &app.state.player;
         let was_shot_due = std::mem::take(&mut self.is_shot_due);
         let language = app.language();
         let size = self.size;

@@ -37,7 +37,7 @@ pub(super) fn headline(parts: &Parts, (class, sign): (&'static str, PropertyStat
 /// The newest first. The others are shown on request.
 pub(super) fn captions(parts: &Parts) -> Html {
     let app = parts.app;
-    let player = &app.state.bench;
+    let player = &app.state.player;
     let captions = &parts.playback.moment().captions;
     let is_untouched = player.is_sandbox() && captions.last().is_none_or(|last| last.event <= player.plays_from());
     let instruction = match parts.mode {
@@ -59,6 +59,6 @@ pub(super) fn captions(parts: &Parts) -> Html {
 
 fn caption(app: &AppContext, Caption { event, at, text, .. }: &Caption) -> Html {
     // An interleaving has no times.
-    let time = if app.state.bench.run.scenario.schedule.is_none() { Some(instant(*at)) } else { None };
+    let time = if app.state.player.run.scenario.schedule.is_none() { Some(instant(*at)) } else { None };
     html! { <li key={*event}><time>{ time }</time>{ app.text(text) }</li> }
 }

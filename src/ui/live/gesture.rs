@@ -96,7 +96,8 @@ fn track(live: &mut Live, context: &Context<Live>, event: &PointerEvent) {
             live.has_drawn = line.is_some();
 
             let side = line.zip(live.canvas.stage()).map(|([from, to], stage)| stage.side_of(from, to));
-            if let Some(partition) = side.and_then(|side| Input::partition(&context.props().app.state.bench.run, &side))
+            if let Some(partition) =
+                side.and_then(|side| Input::partition(&context.props().app.state.player.run, &side))
             {
                 context.link().send_message(Message::Apply(partition));
             }

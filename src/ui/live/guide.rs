@@ -31,7 +31,7 @@ pub(super) fn tabs(parts: &Parts) -> Html {
 
 pub(super) fn view(parts: &Parts, index: usize) -> Html {
     let app = parts.app;
-    let stop = parts.playback.awaited_step(&app.state.bench);
+    let stop = parts.playback.awaited_step(&app.state.player);
     let is_result = stop.is_some_and(|stop| stop.choice.is_none());
     let outcome = parts.playback.outcome();
     let explain =
@@ -62,7 +62,7 @@ pub(super) fn view(parts: &Parts, index: usize) -> Html {
 /// Between two steps that the user takes, it narrates the run. Under load, events come too fast for that.
 fn sentence(parts: &Parts) -> Option<Text> {
     let playback = parts.playback;
-    let run = &parts.app.state.bench.run;
+    let run = &parts.app.state.player.run;
     let narrates = playback.waiting_at().is_none() && !playback.plays_by_itself() && traffic(run).is_none();
     if narrates && let Some(caption) = playback.moment().captions.last() {
         return Some(caption.text.clone());
@@ -79,7 +79,7 @@ fn outcome_line(parts: &Parts, outcome: &Outcome) -> Html {
     };
     let caveat = match outcome.failure {
         Some(property) if outcome.grade == Grade::Good => {
-            let broken = &property.says.broken;
+            let broken = &property.text.broken;
             Some(say!("Still: {broken}", "仍然存在：{}", broken.zh))
         }
         _ => None,
@@ -127,7 +127,7 @@ fn way_on(app: &AppContext) -> Option<Html> {
 
 /// The front page leads to the interview path, if this build of the site has it.
 fn first_stop(app: &AppContext) -> Option<(String, Text)> {
-    if app.state.place != Route::Front {
+    if app.state.route != Route::Front {
         return None;
     }
 
@@ -136,6 +136,6 @@ fn first_stop(app: &AppContext) -> Option<(String, Text)> {
 }
 
 fn next_topic(app: &AppContext) -> Option<(String, Text)> {
-    let subject = after_sandbox(app.state.bench.run.scenario.sandbox()?.spec.id)?;
+    let subject = after_sandbox(app.state.player.run.scenario.sandbox()?.spec.id)?;
     Some((address::of_scenario(subject.sandbox()?), words::next_topic(&subject.name)))
 }

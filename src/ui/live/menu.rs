@@ -58,7 +58,7 @@ impl Menu {
     }
 
     pub fn of_link(app: &AppContext, playback: &mut Playback, ends: [NodeId; 2], offset: Point) -> Option<Menu> {
-        let [one, other] = ends.map(|node| app.state.bench.run.topology.display_name(node));
+        let [one, other] = ends.map(|node| app.state.player.run.topology.display_name(node));
         let title = say!("{one} ↔ {other}", "{} ↔ {}", one.zh, other.zh);
         let menu = Menu::new(title, Vec::new(), playback.controls().of_link(ends), environment::element(FLOW_ID)?);
         Some(Menu { offset: Some(offset), ..menu })
@@ -69,7 +69,7 @@ impl Menu {
         playback: &mut Playback,
         (sprite, element): (&Sprite, &SvgElement),
     ) -> Option<Menu> {
-        let player = &app.state.bench;
+        let player = &app.state.player;
         let now = playback.now();
 
         let (title, details, choices) = match sprite.key {

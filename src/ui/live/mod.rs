@@ -117,7 +117,7 @@ impl Parts<'_> {
 
 /// An interleaving has no times at which to inject anything.
 fn is_editable(app: &AppContext) -> bool {
-    !app.state.frame.read_only && app.state.bench.run.scenario.schedule.is_none()
+    !app.state.frame.read_only && app.state.player.run.scenario.schedule.is_none()
 }
 
 impl Component for Live {
@@ -126,7 +126,7 @@ impl Component for Live {
 
     fn create(context: &Context<Live>) -> Live {
         let state = &context.props().app.state;
-        let mut playback = Playback::new(&state.bench);
+        let mut playback = Playback::new(&state.player);
         if let Some(guide) = LEFT_TRY.take()
             && state.picture == Some(Diagram::Live)
         {
@@ -155,8 +155,8 @@ impl Component for Live {
     }
 
     fn changed(&mut self, context: &Context<Live>, before: &AppProps) -> bool {
-        let player = &context.props().app.state.bench;
-        if player.run != before.app.state.bench.run {
+        let player = &context.props().app.state.player;
+        if player.run != before.app.state.player.run {
             self.mode = Mode::Watching;
             self.press = None;
         }
@@ -187,7 +187,7 @@ impl Component for Live {
                 self.dismiss();
                 app.dispatcher.emit(self.playback.input(input));
             }
-            Message::PlayOrPause => app.dispatcher.emit(self.playback.play_or_pause(&app.state.bench)),
+            Message::PlayOrPause => app.dispatcher.emit(self.playback.play_or_pause(&app.state.player)),
             Message::StartTry(index) => {
                 self.dismiss();
                 app.dispatcher.emit(self.playback.start_try(index));
@@ -218,7 +218,7 @@ impl Component for Live {
             <div ref={&self.root} class={classes!("live-view", is_editable(app).then_some("editable"), is_bare.then_some("picture-only"))} onkeydown={on_key}>
                 if !app.state.tries().is_empty() { { guide::tabs(&parts) } }
                 <div id={FLOW_ID} class="live-picture" tabindex="0" role="group" aria-label={app.text(&words::PICTURE)}
-                    data-event={app.state.bench.cursor.to_string()}
+                    data-event={app.state.player.cursor.to_string()}
                     onpointerdown={&on_pointer} onpointermove={self.press.as_ref().map(|_| on_pointer.clone())}
                     onpointerup={&on_pointer} onpointercancel={&on_pointer}
                     onclick={link.callback(|event| Message::Gesture(Gesture::Click(event)))}>
@@ -267,7 +267,7 @@ impl Component for Live {
 
 impl Live {
     fn is_running(&self, app: &AppContext) -> bool {
-        let player = &app.state.bench;
+        let player = &app.state.player;
         let is_watched =
             self.is_visible && self.press.is_none() && matches!(self.mode, Mode::Watching) && !app.state.shares;
         player.playing && !player.behind && is_watched && !self.playback.is_idle(player)
@@ -278,7 +278,7 @@ impl Live {
         self.frame = None;
 
         let elapsed_ms = self.previous_ms.replace(now_ms).map_or(0.0, |previous| (now_ms - previous).min(FRAME_MS_MAX));
-        let action = if self.is_running(app) { self.playback.advance(&app.state.bench, elapsed_ms) } else { None };
+        let action = if self.is_running(app) { self.playback.advance(&app.state.player, elapsed_ms) } else { None };
         match action {
             // The render that follows draws this frame.
             Some(action) => app.dispatcher.emit(action),
@@ -300,7 +300,7 @@ impl Live {
         if !self.is_running(app) {
             self.frame = None;
             self.previous_ms = None;
-            if let Some(action) = self.playback.catch_up(&app.state.bench) {
+            if let Some(action) = self.playback.catch_up(&app.state.player) {
                 app.dispatcher.emit(action);
             }
         } else if self.frame.is_none() {

@@ -22,7 +22,7 @@ pub(super) fn view(parts: &Parts) -> Html {
     let toolbar = parts.playback.toolbar();
     let [recovery, partition] = match parts.mode {
         Mode::Picking(side) => {
-            let split = Input::partition(&parts.app.state.bench.run, side).map(Message::Apply);
+            let split = Input::partition(&parts.app.state.player.run, side).map(Message::Apply);
             [(words::CANCEL, Some(Message::Dismiss)), (words::SPLIT, split)]
         }
         _ => [
@@ -48,12 +48,12 @@ fn offer(choice: &Choice) -> (Text, Option<Message>) {
 
 /// A scenario has a scripted workload, so the buttons that send requests are in its protocol's sandbox.
 fn sandbox_link(app: &AppContext) -> Option<Html> {
-    let player = &app.state.bench;
+    let player = &app.state.player;
     if player.is_sandbox() || app.state.frame.embedded {
         return None;
     }
 
-    let of_subject = player.entry.and_then(|spec| subject_of(spec.0.id)?.1.sandbox());
+    let of_subject = player.scenario_spec.and_then(|spec| subject_of(spec.0.id)?.1.sandbox());
     let id = of_subject.or_else(|| Some(player.run.scenario.protocol.sandboxes().first()?.spec.id))?;
     Some(html! { <a class="button" href={address::of_scenario(id)}>{ app.text(&words::OPEN_SANDBOX) }</a> })
 }
@@ -75,7 +75,7 @@ fn button(parts: &Parts, id: String, (name, message): (Text, Option<Message>), t
     // A long value takes both lines, and says itself what it is of.
     let is_long = value.as_ref().is_some_and(|value| value.len() > VALUE_BYTES_MAX);
     // A user's name for a node may need more than the usual width.
-    let has_new_name = parts.app.state.bench.run.topology.renamed.iter().any(|(_, it)| name.en.contains(&*it.en));
+    let has_new_name = parts.app.state.player.run.topology.renamed.iter().any(|(_, it)| name.en.contains(&*it.en));
     html! {
         <button class={classes!("button", tool.map(|_| "own"), is_long.then_some("long"), has_new_name.then_some("renamed"))} {id} title={value.clone()} aria-haspopup={has_menu.then_some("dialog")}
             aria-disabled={message.is_none().then_some("true")} onclick={parts.on_click(message.clone())}>

@@ -29,7 +29,7 @@ pub(super) struct Transport {
 impl Transport {
     pub fn view(&self, parts: &Parts) -> Html {
         let app = parts.app;
-        let player = &app.state.bench;
+        let player = &app.state.player;
         let (name, sign) = match parts.playback.toggle(player) {
             Action::Pause => (words::PAUSE, icon::PAUSE),
             Action::Play => (words::AGAIN, icon::PLAY),
@@ -67,7 +67,7 @@ impl Transport {
 
     pub fn draw(&mut self, app: &AppContext, playback: &Playback) {
         let Some((scrubber, clock)) = self.scrubber.cast::<HtmlInputElement>().zip(self.clock.get()) else { return };
-        let player = &app.state.bench;
+        let player = &app.state.player;
         let range = playback.range_ms(player);
         let steps = [range.start() - STEP_MS, *range.end(), playback.position_ms()].map(|ms| (ms / STEP_MS).ceil());
         let shown = self.shown.replace(steps);

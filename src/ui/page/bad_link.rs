@@ -20,14 +20,14 @@ const SHOWN_BYTES: usize = 600;
 
 #[component]
 pub fn BadLinkPage(AppProps { app }: &AppProps) -> Html {
-    let suggested = if let Route::Trouble { problem, .. } = &app.state.place { problem.nearest } else { None };
+    let suggested = if let Route::InvalidLink { problem, .. } = &app.state.route { problem.nearest } else { None };
     let suggested = suggested.or_else(|| CATALOGUE.protocols().next().map(|protocol| protocol.id()));
     let has_nearest = use_chunks(suggested.map(str::to_owned));
     let program = Some(app.state.opened_address.clone()).filter(|it| it.starts_with(PATH) && !app.state.frame.embedded);
     let dispatcher = app.dispatcher.clone();
     use_effect_with(program, move |program| program.iter().for_each(|link| open_refused(&dispatcher, link)));
 
-    let Route::Trouble { text, problem } = &app.state.place else { return Html::default() };
+    let Route::InvalidLink { text, problem } = &app.state.route else { return Html::default() };
     let visit = {
         let dispatcher = app.dispatcher.clone();
         move |text: &str| {
@@ -70,7 +70,7 @@ pub fn BadLinkPage(AppProps { app }: &AppProps) -> Html {
                 if let Some(listed) = nearest {
                     <p>
                         { app.text(&words::NEAREST) }{ app.text(&words::COLON) }
-                        <a class="onward" href={address::of_scenario(listed.entry.id)}>{ app.text(&listed.entry.question) }</a>
+                        <a class="onward" href={address::of_scenario(listed.scenario_spec.id)}>{ app.text(&listed.scenario_spec.question) }</a>
                     </p>
                 }
             </div>

@@ -12,14 +12,14 @@ const MENU_NAME: Text = Text::new("Menu", "菜单");
 
 pub fn bar(app: &AppContext) -> Html {
     let state = &app.state;
-    let has_run = matches!(state.place, Route::Front | Route::Scenario);
+    let has_run = matches!(state.route, Route::Front | Route::Scenario);
     let contents = format!("#{}", address::FRONT);
     let skip = Callback::from(|event: MouseEvent| {
         event.prevent_default();
         environment::focus(crate::ui::faults::targets::FLOW_ID);
     });
     // A document's first screen belongs to its figure.
-    let is_brief = state.place == Route::Scenario && state.is_document();
+    let is_brief = state.route == Route::Scenario && state.is_document();
     html! {
         <>
             <header class="bar">
@@ -36,7 +36,7 @@ pub fn bar(app: &AppContext) -> Html {
                 }
                 { language_button(app) }
                 if !is_brief { { theme_button(app, Html::default()) }{ help(app, html! { "?" }) } }
-                if state.place == Route::Scenario { { edit_figure(app) } }
+                if state.route == Route::Scenario { { edit_figure(app) } }
                 if has_run { { share(app) } }
             </header>
         </>
@@ -71,7 +71,7 @@ fn menu(app: &AppContext) -> Html {
 
 fn link(app: &AppContext, Entry { name, target }: &Entry) -> Html {
     let Some(href) = href(*target, app.language()) else { return Html::default() };
-    let current = match &app.state.place {
+    let current = match &app.state.route {
         place if place.sql_query().is_some() => Some(SQL.target),
         Route::History(_) => Some(HISTORY.target),
         _ => None,
@@ -120,7 +120,7 @@ fn help(app: &AppContext, label: Html) -> Html {
 
 /// Focuses the search field in the table of contents.
 fn search_click(app: &AppContext) -> Callback<MouseEvent> {
-    let on_front = app.state.place == Route::Front;
+    let on_front = app.state.route == Route::Front;
     Callback::from(move |event: MouseEvent| {
         if on_front {
             event.prevent_default();

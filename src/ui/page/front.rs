@@ -61,7 +61,7 @@ fn pitch(app: &AppContext) -> Html {
 fn live(app: &AppContext) -> Html {
     html! {
         <section class="live">
-            <h2>{ app.text(&app.state.bench.title()) }</h2>
+            <h2>{ app.text(&app.state.player.title()) }</h2>
             <div class="live-stage"><Live app={app.clone()} /></div>
         </section>
     }

@@ -11,7 +11,7 @@ const NOTICE_MS: u32 = 5_000;
 
 #[hook]
 pub fn use_notice(app: &AppContext) -> Html {
-    let announcement = &app.state.saying;
+    let announcement = &app.state.announcement;
     let shown = use_state_eq(|| None::<u32>);
     // Narration during playback must not dismiss the toast.
     let latest = use_mut_ref(|| None::<(u32, Text)>);
@@ -31,7 +31,7 @@ pub fn use_notice(app: &AppContext) -> Html {
     }
     let notice = latest.filter(|(number, _)| *shown == Some(*number));
     // A run's narration must not linger on a page without a run.
-    let is_current = announcement.notice || matches!(app.state.place, Route::Front | Route::Scenario);
+    let is_current = announcement.notice || matches!(app.state.route, Route::Front | Route::Scenario);
     html! {
         <>
             <div class="unseen" role="status" aria-live="polite" id="speech">

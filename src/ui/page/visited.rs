@@ -46,9 +46,9 @@ impl Visited {
 
 /// The ID of the current page, if it is a catalogue scenario, a comparison or the shop. Embeds are not recorded.
 pub fn shown(state: &State) -> Option<String> {
-    match &state.place {
+    match &state.route {
         _ if state.frame.embedded => None,
-        Route::Scenario => state.bench.entry.map(|spec| spec.0.id.to_owned()),
+        Route::Scenario => state.player.scenario_spec.map(|spec| spec.0.id.to_owned()),
         Route::Comparison(comparison) => Some(format!("compare/{}", comparison.0.id)),
         Route::Shop(_) => Some(SHOP.to_owned()),
         _ => None,

@@ -18,7 +18,7 @@ pub fn caption(app: &AppContext) -> Html {
 /// Keeps the previous sentence while playback passes minor events, which go by too fast to read.
 #[component]
 fn Caption(AppProps { app }: &AppProps) -> Html {
-    let player = &app.state.bench;
+    let player = &app.state.player;
     let read = use_mut_ref(|| None);
     let mut read = read.borrow_mut();
     let scene = match read.take() {

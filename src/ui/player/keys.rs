@@ -18,11 +18,11 @@ pub fn on_flow(app: &AppContext) -> Callback<KeyboardEvent> {
         if !is_own || event.ctrl_key() || event.meta_key() || event.alt_key() {
             return;
         }
-        let player = &app.state.bench;
+        let player = &app.state.player;
         let has_steps = app.state.diagram() != Diagram::Timeline;
         let action = match (event.key().as_str(), event.shift_key()) {
-            ("ArrowDown" | "ArrowRight", _) if has_steps => Action::Move(Move::NextBeat),
-            ("ArrowUp" | "ArrowLeft", _) if has_steps => Action::Move(Move::PreviousBeat),
+            ("ArrowDown" | "ArrowRight", _) if has_steps => Action::Move(Move::NextKeyEvent),
+            ("ArrowUp" | "ArrowLeft", _) if has_steps => Action::Move(Move::PreviousKeyEvent),
             ("Enter", _) if has_steps => {
                 Action::Point(point_at_playhead(player).unwrap_or_else(|| targets::at_selection(player)))
             }
@@ -56,8 +56,8 @@ pub fn on_scrubber(dispatcher: &Dispatcher) -> Callback<KeyboardEvent> {
         let by = match event.key().as_str() {
             "ArrowUp" => Some(Move::Next),
             "ArrowDown" => Some(Move::Previous),
-            "PageUp" => Some(Move::NextBeat),
-            "PageDown" => Some(Move::PreviousBeat),
+            "PageUp" => Some(Move::NextKeyEvent),
+            "PageDown" => Some(Move::PreviousKeyEvent),
             key => along(key, event.shift_key()),
         };
         if let Some(by) = by {
@@ -72,8 +72,8 @@ fn along(key: &str, shift: bool) -> Option<Move> {
     match (key, shift) {
         ("ArrowRight", false) => Some(Move::Next),
         ("ArrowLeft", false) => Some(Move::Previous),
-        ("ArrowRight", true) => Some(Move::NextBeat),
-        ("ArrowLeft", true) => Some(Move::PreviousBeat),
+        ("ArrowRight", true) => Some(Move::NextKeyEvent),
+        ("ArrowLeft", true) => Some(Move::PreviousKeyEvent),
         ("Home", _) => Some(Move::First),
         ("End", _) => Some(Move::Last),
         _ => None,

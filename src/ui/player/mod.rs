@@ -136,7 +136,7 @@ fn run_loop(state: Rc<RefCell<Loop>>, frame: Rc<RefCell<Option<AnimationFrame>>>
 
 #[hook]
 pub fn use_player(app: &AppContext) {
-    let player = &app.state.bench;
+    let player = &app.state.player;
     // Live has its own clock.
     let is_playing = player.playing && !player.is_live();
     let input = {

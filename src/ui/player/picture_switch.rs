@@ -18,9 +18,9 @@ pub fn picture_switch(app: &AppContext) -> Html {
 fn PictureSwitch(AppProps { app }: &AppProps) -> Html {
     // In a sandbox, the subject is part of Live.
     let topic =
-        use_memo(app.state.bench.run.clone(), |run| (!run.scenario.values.is_sandbox()).then(|| Topic::of(run)));
+        use_memo(app.state.player.run.clone(), |run| (!run.scenario.values.is_sandbox()).then(|| Topic::of(run)));
     let shown = app.state.diagram();
-    let has_pair = shown == Diagram::Pair || app.state.bench.has_pair();
+    let has_pair = shown == Diagram::Pair || app.state.player.has_pair();
     let button = |(picture, name, sign): (Diagram, Text, &'static str)| {
         let preference = app.state.preference(picture);
         let onclick = app.dispatcher.on(move |_: MouseEvent| {

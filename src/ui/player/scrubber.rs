@@ -39,7 +39,7 @@ pub fn percent(hundredths: u32) -> String {
 pub fn marks(run: &Run, axis: &Axis) -> Html {
     let at = |event| percent(hundredths(axis.px(run.trace.event(event).at), axis));
     let steps = Some(&run.story().steps).filter(|steps| steps.len() <= STEPS_MAX);
-    let faults = run.trace.struck.iter().filter_map(|steps| steps.first()).take(MARKS_MAX);
+    let faults = run.trace.injected.iter().filter_map(|steps| steps.first()).take(MARKS_MAX);
     let faults = faults.map(|step| at(run.trace.event_of(*step)));
     let broken = broken_at(run);
     html! {
@@ -57,7 +57,7 @@ pub fn marks(run: &Run, axis: &Axis) -> Html {
 }
 
 fn marks_of_run(app: &AppContext) -> Html {
-    marks(&app.state.bench.run, &app.state.bench.axis)
+    marks(&app.state.player.run, &app.state.player.axis)
 }
 
 /// The handler that lets a range input drag the playhead.
@@ -84,7 +84,7 @@ pub fn fault_mark(x: String) -> Html {
 /// the playhead is dragged to.
 #[hook]
 pub fn use_scrubber(app: &AppContext, event: EventIndex) -> Html {
-    let player = &app.state.bench;
+    let player = &app.state.player;
     let input = use_node_ref();
     let gone = use_node_ref();
     let playhead = use_node_ref();

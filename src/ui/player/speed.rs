@@ -7,7 +7,7 @@ use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 pub fn speeds(app: &AppContext) -> Html {
-    let now = app.state.bench.speed;
+    let now = app.state.player.speed;
     let onchange = app.dispatcher.on(|event: Event| {
         let value = event.target().and_then(|target| target.dyn_into::<HtmlSelectElement>().ok());
         Action::Speed(value.and_then(|select| select.value().parse().ok()).map_or(Speed::NORMAL, Speed))

@@ -14,7 +14,7 @@ use yew::prelude::*;
 const BUTTONS_MAX: usize = 20;
 
 pub fn step_bar(app: &AppContext) -> Html {
-    let player = &app.state.bench;
+    let player = &app.state.player;
 
     // Each side of a pair has its own numbers.
     if app.state.diagram() == Diagram::Pair {

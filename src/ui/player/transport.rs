@@ -38,16 +38,16 @@ pub fn play(playback: PlaybackState, again: Text) -> (Text, &'static str, Action
 
 /// Previous key step, play, next key step.
 pub fn transport(app: &AppContext) -> Html {
-    let playback = app.state.bench.playback_state();
+    let playback = app.state.player.playback_state();
     let PlaybackState { at_start, at_end, .. } = playback;
     let (name, sign, action) = play(playback, words::AGAIN);
     let name = app.text(&name);
     let onclick = app.dispatcher.on(move |_: MouseEvent| action.clone());
     html! {
         <div class="transport" role="group" aria-label={app.text(&words::TRANSPORT)}>
-            { button(app, &words::PREVIOUS_KEY_EVENT, icon::BACK, !at_start, Action::Move(Move::PreviousBeat)) }
+            { button(app, &words::PREVIOUS_KEY_EVENT, icon::BACK, !at_start, Action::Move(Move::PreviousKeyEvent)) }
             <button class="button first" id="play" aria-label={name.clone()} {onclick}>{ icon(sign) }<span>{ name }</span></button>
-            { button(app, &words::NEXT_KEY_EVENT, icon::ON, !at_end, Action::Move(Move::NextBeat)) }
+            { button(app, &words::NEXT_KEY_EVENT, icon::ON, !at_end, Action::Move(Move::NextKeyEvent)) }
         </div>
     }
 }
@@ -56,8 +56,8 @@ pub fn transport(app: &AppContext) -> Html {
 #[component]
 pub fn Timeline(AppProps { app }: &AppProps) -> Html {
     let state = &app.state;
-    let run = &state.bench.run;
-    let event = app.playhead.dragged_to().unwrap_or(state.bench.cursor);
+    let run = &state.player.run;
+    let event = app.playhead.dragged_to().unwrap_or(state.player.cursor);
     let scrubber = use_scrubber(app, event);
     let number = event + 1;
     let count = run.len();
@@ -68,7 +68,7 @@ pub fn Timeline(AppProps { app }: &AppProps) -> Html {
     }
     // A sandbox has the switch in its header. Another embed needs it only to return to Live.
     let has_switch =
-        !state.bench.is_sandbox() && (!state.frame.embedded || state.bench.suited_picture == Diagram::Live);
+        !state.player.is_sandbox() && (!state.frame.embedded || state.player.suited_picture == Diagram::Live);
     html! {
         <div class="time">
             <span class="now"><span>{ position }</span></span>
@@ -125,7 +125,7 @@ fn full_screen(app: &AppContext) -> Html {
 }
 
 fn scale_switch(app: &AppContext) -> Html {
-    let is_true = app.state.bench.axis.scale() == Scale::True;
+    let is_true = app.state.player.axis.scale() == Scale::True;
     let onclick =
         app.dispatcher.on(move |_: MouseEvent| Action::Scale(if is_true { Scale::Folded } else { Scale::True }));
     html! {
@@ -138,7 +138,7 @@ fn scale_switch(app: &AppContext) -> Html {
 
 /// Undo, redo, and the toggle for drawing faults by touch.
 fn editing(app: &AppContext) -> Html {
-    let player = &app.state.bench;
+    let player = &app.state.player;
     let named = |word: &Text, edit: Option<&Text>| match edit {
         Some(edit) => {
             let en = &word.en;

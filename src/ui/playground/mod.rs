@@ -74,7 +74,7 @@ fn is_in_own_site() -> bool {
 
 /// The program without an editor and without access to the user's drafts.
 fn listing(app: &AppContext) -> Html {
-    let scenario = &app.state.bench.run.scenario;
+    let scenario = &app.state.player.run.scenario;
     let text = text_of(scenario);
     let warning = scenario.protocol.source().and_then(|source| source.warning());
     html! {

@@ -48,7 +48,7 @@ pub fn view(workspace: &Workspace, app: &AppContext, link: &Scope<Workspace>) ->
             <p class="program-line">
                 if error.is_some() {
                     { app.text(&STALE) }
-                } else if let Some((number, text)) = latest_line(&app.state.bench) {
+                } else if let Some((number, text)) = latest_line(&app.state.player) {
                     <code><b>{ number }</b>{ " " }{ text }</code>
                 }
             </p>
@@ -125,7 +125,7 @@ fn file_buttons(app: &AppContext, link: &Scope<Workspace>) -> Html {
 
 /// A checkbox for each on/off parameter. Settings has the others.
 fn switches(app: &AppContext) -> Html {
-    let scenario = &app.state.bench.run.scenario;
+    let scenario = &app.state.player.run.scenario;
     let is_switch = |parameter: &&Parameter| match parameter.kind {
         ParameterKind::Choice([one, other]) => matches!((one.key, other.key), ("on", "off") | ("off", "on")),
         _ => false,
@@ -142,7 +142,7 @@ fn switches(app: &AppContext) -> Html {
 
 /// The control of an on/off parameter.
 pub fn checkbox(app: &AppContext, key: &'static str) -> Html {
-    let checked = app.state.bench.run.scenario.values.get(key) == Some(Value::Choice("on"));
+    let checked = app.state.player.run.scenario.values.get(key) == Some(Value::Choice("on"));
     let value = Value::Choice(if checked { "off" } else { "on" });
     let onchange = app.dispatcher.on(move |_: Event| Action::Change(ScenarioEdit::Set(key, value)));
     html! { <input type="checkbox" {checked} {onchange} /> }
@@ -155,7 +155,7 @@ fn status(workspace: &Workspace, app: &AppContext, link: &Scope<Workspace>) -> H
     let changed = workspace.notices.lines(workspace.document.text());
     let changed_lines = Text::list(changed.iter().map(faultline_protocol::card::literal));
     let noun = if changed.len() == 1 { "line" } else { "lines" };
-    let source = app.state.bench.run.scenario.protocol.source().filter(|_| workspace.error.is_none());
+    let source = app.state.player.run.scenario.protocol.source().filter(|_| workspace.error.is_none());
     html! {
         <div class="program-status" role="status">
             if let Some(error) = error {

@@ -20,7 +20,7 @@ pub const SOURCE_ID: &str = "source";
 
 #[component]
 pub fn SourcePane(AppProps { app }: &AppProps) -> Html {
-    let scenario = &app.state.bench.run.scenario;
+    let scenario = &app.state.player.run.scenario;
     let text = text_of(scenario);
     let area = use_node_ref();
     let label = app.text(&words::SOURCE);
@@ -31,7 +31,7 @@ pub fn SourcePane(AppProps { app }: &AppProps) -> Html {
         }
     });
     let dispatcher = app.dispatcher.clone();
-    let onclick = move |_| edit_copy(&dispatcher.state().bench.run.scenario);
+    let onclick = move |_| edit_copy(&dispatcher.state().player.run.scenario);
     html! {
         <section class="source-pane" id={SOURCE_ID} tabindex="-1" aria-label={label.clone()}>
             { style_sheet("playground") }
@@ -61,7 +61,7 @@ fn edit_copy(scenario: &Scenario) {
 }
 
 fn story(app: &AppContext, incident: &Incident) -> Html {
-    let protocol = app.state.bench.run.scenario.protocol;
+    let protocol = app.state.player.run.scenario.protocol;
     let fix = protocol.parameters().iter().find(|parameter| parameter.key == incident.fix);
     let fix = fix.filter(|_| !app.state.frame.read_only).map(|fix| {
         let name = &fix.name;

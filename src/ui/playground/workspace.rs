@@ -120,7 +120,7 @@ impl Workspace {
     fn run(&mut self, app: &AppContext, scenario: Scenario) {
         if scenario != self.running {
             self.running = scenario.clone();
-            app.dispatcher.emit(rerun(&app.dispatcher.state().bench, scenario));
+            app.dispatcher.emit(rerun(&app.dispatcher.state().player, scenario));
         }
     }
 
@@ -132,7 +132,7 @@ impl Workspace {
             && protocol.source().is_some_and(|source| source.text() != text_of(&self.running))
         {
             let state = app.dispatcher.state();
-            let shown = state.with_hidden_edits(state.bench.run.scenario.clone());
+            let shown = state.with_hidden_edits(state.player.run.scenario.clone());
             self.run(app, edited(&self.base, &shown, protocol));
         }
         app.dispatcher.emit(Action::DraftError(compiled.is_err()));
@@ -197,7 +197,7 @@ impl Workspace {
 
     /// Shows the text of the run that a link has opened. The bare address opens the draft that was edited last.
     fn open_address(&mut self, app: &AppContext) {
-        let before = std::mem::replace(&mut self.running, app.state.bench.run.scenario.clone());
+        let before = std::mem::replace(&mut self.running, app.state.player.run.scenario.clone());
         let drafts = drafts::list(Kind::Program);
         let is_bare = is_bare_address();
         let program = match drafts.first().filter(|_| is_bare) {
@@ -214,13 +214,13 @@ impl Workspace {
 
     /// Follows a change of the run, and stores its settings with the draft.
     fn follow_run(&mut self, app: &AppContext) {
-        let scenario = app.state.with_hidden_edits(app.state.bench.run.scenario.clone());
+        let scenario = app.state.with_hidden_edits(app.state.player.run.scenario.clone());
         let before = std::mem::replace(&mut self.running, scenario.clone());
         if text_of(&before) != text_of(&scenario) {
             return self.replace(app, Program::new(text_of(&scenario), scenario, None), before);
         }
         if !scenario.eq_with_assumptions(&before) {
-            self.base = without_counterexample(&app.state.bench);
+            self.base = without_counterexample(&app.state.player);
             if self.is_current {
                 self.diagnose();
             }
@@ -229,7 +229,7 @@ impl Workspace {
     }
 
     fn store_link(&mut self, app: &AppContext) {
-        let scenario = app.state.with_hidden_edits(without_counterexample(&app.state.bench));
+        let scenario = app.state.with_hidden_edits(without_counterexample(&app.state.player));
         let link = self.link_of(self.document.text(), scenario);
         if link != self.document.link() {
             drafts::change(|drafts| self.document.change_settings(drafts, link));
@@ -296,7 +296,7 @@ impl Component for Workspace {
 
     fn create(context: &Context<Workspace>) -> Workspace {
         let app = &context.props().app;
-        let scenario = &app.state.bench.run.scenario;
+        let scenario = &app.state.player.run.scenario;
         let mut workspace = Workspace {
             document: Document::new(PATH.to_owned(), String::new()),
             name: None,
@@ -329,10 +329,10 @@ impl Component for Workspace {
     /// Follows a run that the rest of the page has changed: by a fault, a setting, a counterexample or a link.
     fn changed(&mut self, context: &Context<Workspace>, before: &AppProps) -> bool {
         let app = &context.props().app;
-        let run = &app.state.bench.run;
+        let run = &app.state.player.run;
         if app.state.links_opened != before.app.state.links_opened {
             self.open_address(app);
-        } else if *run != before.app.state.bench.run {
+        } else if *run != before.app.state.player.run {
             self.follow_run(app);
         }
         // The result leads to the run, whichever tab it has covered.

@@ -54,7 +54,7 @@ pub fn Presenting(AppProps { app }: &AppProps) -> Html {
     let remote = Remote { dispatcher: app.dispatcher.clone(), slide: latest };
     {
         let app = app.clone();
-        use_effect(move || seek_animation.borrow_mut().follow(&app.state.bench, &app.playhead));
+        use_effect(move || seek_animation.borrow_mut().follow(&app.state.player, &app.playhead));
     }
     {
         let remote = remote.clone();
@@ -82,13 +82,13 @@ pub fn Presenting(AppProps { app }: &AppProps) -> Html {
             move || drop(subscription)
         });
     }
-    use_effect_with(state.bench.run.topology.nodes.len(), |lanes| {
+    use_effect_with(state.player.run.topology.nodes.len(), |lanes| {
         // The style sheet shrinks the text when there are many lanes.
         environment::set_lanes(Some(*lanes));
         || environment::set_lanes(None)
     });
     let Some(presented) = &state.stage else { return Html::default() };
-    let is_live = state.bench.is_live() && is_shown(state, presented);
+    let is_live = state.player.is_live() && is_shown(state, presented);
     // In Live, a click is for the system.
     let on_click = (!is_live).then(|| {
         let remote = remote.clone();
@@ -152,9 +152,9 @@ fn sentence(app: &AppContext, presented: &Presented, slide: &Shown) -> Option<St
         return Some(app.text(headline));
     }
     if presented.asks {
-        return Some(app.text(&state.bench.title()));
+        return Some(app.text(&state.player.title()));
     }
-    (!state.bench.behind).then(|| app.text(&state.bench.scene.narration))
+    (!state.player.behind).then(|| app.text(&state.player.scene.narration))
 }
 
 #[derive(PartialEq, Properties)]
@@ -189,11 +189,11 @@ fn footer(app: &AppContext, presented: &Presented, remote: &Remote) -> Html {
     html! {
         <footer>
             if let Some(scene) = presented.scene { <span>{ format!("{} / {count}", scene + 1) }</span> }
-            if state.bench.run.figure_edits().is_some() && is_shown(state, presented) {
+            if state.player.run.figure_edits().is_some() && is_shown(state, presented) {
                 <span title={app.text(&EDITED)}>{ app.text(&Text::new("Edited by its author", "此图经作者编辑")) }</span>
             }
             <span class="coming">if let Some(scene) = upcoming { <Upcoming scene={scene.clone()} language={app.language()} /> }</span>
-            if state.bench.is_live() && presented.scene.is_some() {
+            if state.player.is_live() && presented.scene.is_some() {
                 { button("previous-scene", Text::new("Previous slide", "上一页"), icon::BACK, |remote| remote.press(Command::Back)) }
                 { button("next-scene", Text::new("Next slide", "下一页"), icon::ON, |remote| remote.press(Command::Onward)) }
             }

@@ -24,7 +24,7 @@ pub(super) struct Shown {
 #[hook]
 pub(super) fn use_slide(app: &AppContext, presented: Option<&Presented>, room: Option<(i32, i32)>) -> Shown {
     let state = &app.state;
-    let player = &state.bench;
+    let player = &state.player;
     let has_layout = Layout::suits(state.diagram()) && presented.is_some_and(|it| is_shown(state, it));
     let key = (player.run.clone(), player.compared.clone(), state.diagram(), has_layout, room, app.language());
     let slide = use_memo(key, |_| {
@@ -80,7 +80,7 @@ impl Shown {
     pub fn view(&self, app: &AppContext) -> Option<Html> {
         let slide = (*self.slide).as_ref()?;
         let [width, height] = [slide.size.0, slide.size.1].map(written);
-        let elements = slide.elements(&app.state.bench.run, self.revealed);
+        let elements = slide.elements(&app.state.player.run, self.revealed);
         let revealed = self.revealed;
         let svg = format!(
             "<svg class=\"paper slide\" aria-hidden=\"true\" data-steps=\"{revealed}\" viewBox=\"0 0 {width} {height}\" \

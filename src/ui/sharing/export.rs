@@ -104,7 +104,7 @@ async fn render(request: &ExportRequest, language: Language, on_progress: Callba
     let framed = |work| Work::Framed { frame: request.settings.image, work: Box::new(work) };
     let work = match format.worker_format() {
         Some(word) => Work::Write { link: link.clone(), form: word.to_owned(), address: address.clone() },
-        None => Work::Sheet { link: link.clone(), address: address.clone() },
+        None => Work::SpriteSheet { link: link.clone(), address: address.clone() },
     };
     let written = match submit(framed(work), None, on_progress.clone()).await? {
         Reply::Made(written) => written,
@@ -121,7 +121,7 @@ async fn render(request: &ExportRequest, language: Language, on_progress: Callba
         return Some(ExportStatus::Failed(RENDER_FAILED));
     };
     let work = match format {
-        Format::Gif => framed(Work::Film { link, width, height, address, repeats: request.settings.repeats }),
+        Format::Gif => framed(Work::Gif { link, width, height, address, repeats: request.settings.repeats }),
         _ => Work::Picture { width, height, address },
     };
     match submit(work, Some(&pixels), on_progress).await? {

@@ -67,7 +67,7 @@ pub async fn submit(work: Work, attachment: Option<&Uint8Array>, on_progress: Ca
                 reply: reply.clone(),
                 on_progress: on_progress.clone(),
                 wake,
-                blocks: matches!(work, Work::Judge { .. }),
+                blocks: matches!(work, Work::Check { .. }),
             };
             EXPORTER.with(|exporter| exporter.borrow_mut().send(work, attachment, pending));
         }
@@ -124,13 +124,13 @@ impl Exporter {
     /// Handles a report. Returns the progress callback and its argument, for the caller to invoke.
     fn on_report(
         &mut self,
-        ExportResponse { number, news }: ExportResponse,
+        ExportResponse { number, status }: ExportResponse,
         output: Uint8Array,
     ) -> Option<(Callback<Progress>, Progress)> {
         if number != self.number {
             return None;
         }
-        let reply = match news {
+        let reply = match status {
             ExportStatus::Progress { done, of } => {
                 return self.pending.as_ref().map(|pending| (pending.on_progress.clone(), (done, of)));
             }

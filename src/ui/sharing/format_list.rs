@@ -103,7 +103,7 @@ fn deliver(export: &Shared<Export>, open: impl Fn() + 'static, copied: Copied, s
 impl FormatList {
     /// The rows at these positions.
     pub fn draw(&self, app: &AppContext, rows: Range<usize>) -> Html {
-        let has_database = app.state.bench.run.scenario.protocol.source().is_some_and(|source| source.has_database());
+        let has_database = app.state.player.run.scenario.protocol.source().is_some_and(|source| source.has_database());
         let lines = FORMAT_GROUPS
             .iter()
             .enumerate()

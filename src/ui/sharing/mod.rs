@@ -81,7 +81,7 @@ const NOT_COPIED: Text = Text::new(
 
 /// The checkbox that makes the link open paused at the playhead.
 fn from_here(app: &AppContext, handle: &SettingsHandle) -> Html {
-    let at = instant(app.state.bench.position().instant);
+    let at = instant(app.state.player.position().instant);
     let onchange = options::choose(handle, |settings, _: Event| settings.from_here ^= true);
     html! {
         <label class="check">

@@ -63,7 +63,7 @@ pub fn options(app: &AppContext, handle: &SettingsHandle, request: Option<&Expor
             if has(Setting::ReadOnly) {
                 { check("read-only", Text::new("Read-only", "只读"), handle.read_only, |settings| settings.read_only ^= true) }
             }
-            if has(Setting::Reveal) && !app.state.bench.is_sandbox() {
+            if has(Setting::Reveal) && !app.state.player.is_sandbox() {
                 { check("reveal", REVEAL, handle.reveals, |settings| settings.reveals ^= true) }
             }
             if has(Setting::Autoplay) {
@@ -217,7 +217,7 @@ fn theme(app: &AppContext, handle: &SettingsHandle) -> Html {
 
 fn view(app: &AppContext, handle: &SettingsHandle) -> Html {
     let none = ("", Text::new("none", "无"));
-    let sections = Section::of(&app.state.bench.run).map(|section| (section.key(), section.title()));
+    let sections = Section::of(&app.state.player.run).map(|section| (section.key(), section.title()));
     let options: Vec<_> = std::iter::once(none).chain(sections).collect();
     let chosen = handle.view.map_or("", Section::key);
     select(

@@ -156,7 +156,7 @@ impl Outputs {
             <>
                 <div class="sent" aria-busy={(!self.is_idle()).to_string()}>
                     if let Some(file) = file {
-                        <img src={&file.preview} alt={app.text(&app.state.bench.title())} />
+                        <img src={&file.preview} alt={app.text(&app.state.player.title())} />
                     } else {
                         <p class="small muted">{ why_not.map(|message| app.text(message)) }</p>
                     }
@@ -191,11 +191,11 @@ impl Outputs {
     /// A counterexample's own link opens exactly that run. This one opens the design, and repeats its search.
     fn verdicts_button(&self) -> Option<Html> {
         self.app.state.default_search()?;
-        self.app.state.bench.beside.as_ref()?;
+        self.app.state.player.saved_run.as_ref()?;
 
         let label = Text::new("Copy link with all verdicts", "复制包含全部结论的链接");
         Some(self.copy_button("button", "copy-search", &label, |_, state| {
-            Some([&environment::site_url(), "#", &state.bench.beside.as_ref()?.address].concat())
+            Some([&environment::site_url(), "#", &state.player.saved_run.as_ref()?.address].concat())
         }))
     }
 

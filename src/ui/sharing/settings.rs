@@ -70,7 +70,7 @@ pub struct Settings {
 impl Settings {
     /// The defaults. If the user has paused the run, the link opens at that position.
     pub fn new(state: &State) -> Settings {
-        let player = &state.bench;
+        let player = &state.player;
         let range = player.range;
         let written = |instant: Option<Instant>| instant.map_or_else(String::new, |instant| instant.to_string());
         let mut image = image_frame();
@@ -123,7 +123,7 @@ impl Settings {
     pub fn request(&self, state: &State) -> Result<ExportRequest, Text> {
         let range = self.range()?;
         let height_px = if self.format.has(Setting::Height) { self.height_px()? } else { None };
-        let reveals = self.reveals && self.format.has(Setting::Reveal) && !state.bench.is_sandbox();
+        let reveals = self.reveals && self.format.has(Setting::Reveal) && !state.player.is_sandbox();
         let shown = State { frame: Frame { reveals, ..state.frame }, ..state.clone() };
         let state = &shown;
 
@@ -162,7 +162,7 @@ impl Settings {
         }
         let page = scenario_page(&link, language);
         let host = page.as_ref().filter(|_| self.format == Format::Markdown);
-        let hosted_image = host.and_then(|page| hosted_image(page, &link, &state.bench.run));
+        let hosted_image = host.and_then(|page| hosted_image(page, &link, &state.player.run));
         Ok(ExportRequest {
             settings: self.clone(),
             link,
@@ -171,7 +171,7 @@ impl Settings {
             hosted_image,
             height_px,
             frame_height_px,
-            title: state.bench.title(),
+            title: state.player.title(),
             name: name(state),
         })
     }
@@ -268,8 +268,8 @@ impl ExportRequest {
 }
 
 fn name(state: &State) -> String {
-    let player = &state.bench;
-    let spec = player.entry.map(|spec| spec.0);
+    let player = &state.player;
+    let spec = player.scenario_spec.map(|spec| spec.0);
     let id = spec.map_or_else(|| player.run.scenario.protocol.id(), |spec| spec.id);
     let is_own = spec.and_then(|spec| address::CATALOGUE.scenario_of(spec)) == Some(player.run.scenario.clone());
     // One post may contain two runs of the same scenario.
@@ -285,7 +285,7 @@ pub fn has_code(state: &State) -> bool {
 
 /// The static page whose preview has the link's question, answer and run.
 fn scenario_page(link: &Link, language: Language) -> Option<String> {
-    let entry = link.entry?;
+    let entry = link.scenario_spec?;
     let scenario = &link.scenario;
     let is_same_question = scenario.about.as_ref().is_some_and(|about| about.property == entry.about);
     let is_previewed = link.is_as_written(address::CATALOGUE)

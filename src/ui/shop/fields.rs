@@ -36,7 +36,7 @@ pub fn NumberField(NumberFieldProps { app, design, link_key, name, value }: &Num
             dispatcher.emit(Action::Design(Shared::new(changed)));
             None
         }
-        Err(bad) => Some(bad.mend),
+        Err(bad) => Some(bad.fix),
     });
     let draft::Field { text, error, oninput, onchange } =
         draft::field(&draft_state, key, grouped((*value).into()), apply);

@@ -138,7 +138,7 @@ impl Workspace {
     }
 
     fn open_address(&mut self, app: &AppContext) {
-        self.query = app.state.place.sql_query().unwrap_or_default().to_owned();
+        self.query = app.state.route.sql_query().unwrap_or_default().to_owned();
         match Document::of_query(&self.query, app.language()) {
             Ok(document) => self.open(document),
             Err(error) => {
@@ -277,7 +277,7 @@ impl Component for Workspace {
 
     fn changed(&mut self, context: &Context<Workspace>, before: &AppProps) -> bool {
         let app = &context.props().app;
-        if app.state.place != before.app.state.place && app.state.place.sql_query() != Some(&self.query) {
+        if app.state.route != before.app.state.route && app.state.route.sql_query() != Some(&self.query) {
             self.open_address(app);
         } else if app.language() != before.app.language()
             && let Some(example) = self.document.example()

@@ -32,7 +32,7 @@ fn static_charts(ctx: &ViewContext) -> StaticCharts {
     let axis = &ctx.axis;
     let length = axis.length().max(1.0);
     let place = |at: Instant| axis.px(at) / length;
-    let faults = run.trace.struck.iter().filter_map(|steps| steps.first());
+    let faults = run.trace.injected.iter().filter_map(|steps| steps.first());
     let time_axis = TimeAxis {
         place: &place,
         ticks: ticks::along(axis),

@@ -52,7 +52,7 @@ fn draw_box(ctx: &ViewContext, mailbox: &Mailbox) -> Html {
 }
 
 fn draw_message(ctx: &ViewContext, letter: &QueuedMessage) -> Html {
-    let class = match letter.mood {
+    let class = match letter.kind {
         StatusKind::Holding | StatusKind::Busy => "holder",
         StatusKind::Waiting => "waiter",
         StatusKind::Idle | StatusKind::Decided(Outcome::Commit | Outcome::Abort) => "settled",

@@ -46,7 +46,7 @@ struct Drawn {
 /// Fills its parent.
 #[component]
 pub fn StepsView(AppProps { app }: &AppProps) -> Html {
-    let player = &app.state.bench;
+    let player = &app.state.player;
     let container = use_node_ref();
     let size = use_size(&container);
     let (width, height) = size.unzip();
@@ -107,14 +107,14 @@ pub fn svg(width: f64, height: f64, elements: &str) -> Html {
 
 /// A button over each column's name, and one that closes the open folds.
 fn nodes(app: &AppContext, edges: &[f64]) -> Html {
-    let player = &app.state.bench;
+    let player = &app.state.player;
     let button = |(column, edges): (&Column, &[f64])| {
         let name = &column.name;
         let label = app.text(&say!("Inject a fault into {name}", "向{name:#}注入故障"));
         let nodes = column.nodes.clone();
         let dispatcher = app.dispatcher.clone();
         let onclick = Callback::from(move |event: MouseEvent| {
-            let cursor = dispatcher.state().bench.cursor;
+            let cursor = dispatcher.state().player.cursor;
             let targets = nodes.iter().map(|node| Target::Node { node: *node, event: cursor }).collect();
             let anchor = event.target_dyn_into::<Element>().map(|button| anchor_of(&button)).unwrap_or_default();
             dispatcher.emit(Action::Point(Pointing { targets, anchor }));

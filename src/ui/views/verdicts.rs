@@ -19,7 +19,7 @@ fn chip(ctx: &ViewContext, class: &'static str, line: Line, event: EventIndex) -
     let onclick = seek_callback(ctx).reform(move |_: MouseEvent| event);
     html! {
         <button type="button" class={classes!(class, tone)} {onclick} title={ctx.text(&words::GO_TO_VERDICT)}>
-            { glyph(line.standing) }<span>{ ctx.text(line.says) }</span><small>{ ctx.text(&detail) }</small>
+            { glyph(line.status) }<span>{ ctx.text(line.text) }</span><small>{ ctx.text(&detail) }</small>
         </button>
     }
 }
@@ -37,7 +37,7 @@ pub fn headline(ctx: &ViewContext) -> Html {
         html! { <button type="button" class="quiet verdict-more" onclick={list_all}>{ text }</button> }
     });
     let also = also.map(|also| {
-        let event = verdict::decided_at(&ctx.run, also.judged);
+        let event = verdict::decided_at(&ctx.run, also.result);
         chip(ctx, "verdict-also", also, event)
     });
     let story = ctx.run.story();

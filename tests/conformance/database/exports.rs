@@ -148,7 +148,7 @@ fn random_program(seed: u64, engine: &str, isolation: &str) -> String {
 
 fn assert_exports_replay(server: &dyn Server, name: &str, engine: &str, levels: &[&str]) {
     let topics = CATALOGUE.iter().filter(|protocol| protocol.source().is_some_and(|source| source.has_database()));
-    let scenarios = topics.flat_map(|protocol| protocol.entries());
+    let scenarios = topics.flat_map(|protocol| protocol.scenarios());
     let mut all: Vec<String> = scenarios.map(|entry| export(&format!("1/{}", entry.id))).collect();
     all.retain(|script| script.contains(&format!("-- For {name}")));
     assert!(all.len() >= 5, "only {} scenarios", all.len());

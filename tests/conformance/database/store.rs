@@ -31,7 +31,7 @@ impl Row for Pair {
         self.1 as u32
     }
 
-    fn face(_log: &Log<Pair>) -> NodeStatus {
+    fn status(_log: &Log<Pair>) -> NodeStatus {
         unreachable!("the tables are never drawn")
     }
 }

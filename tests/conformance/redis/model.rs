@@ -73,10 +73,10 @@ impl Model {
     pub fn send_request(&mut self, micros: u64, from: NodeId, command: &Command) -> (Reply, Vec<Sent>) {
         self.requests += 1;
         let number = self.requests;
-        let mut sent = self.receive(micros, from, &Message::Ask { number, command: command.clone() });
-        let is_answer = |sent: &Sent| matches!(&sent.message, Message::Answer { number: of, .. } if *of == number);
+        let mut sent = self.receive(micros, from, &Message::Request { number, command: command.clone() });
+        let is_answer = |sent: &Sent| matches!(&sent.message, Message::Response { number: of, .. } if *of == number);
         let at = sent.iter().position(is_answer).expect("every command is answered");
-        let Message::Answer { reply, .. } = sent.remove(at).message else { unreachable!("it is an answer") };
+        let Message::Response { reply, .. } = sent.remove(at).message else { unreachable!("it is an answer") };
         (reply, sent)
     }
 

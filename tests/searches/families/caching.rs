@@ -43,9 +43,9 @@ mod cache_beside_database {
             ("log-delete", "x---x"),
             ("log-set", "----x"),
         ] {
-            let row = COMPARISON.ways.iter().find(|row| row.parameters == [format!("way={strategy}")]).unwrap();
+            let row = COMPARISON.strategies.iter().find(|row| row.parameters == [format!("way={strategy}")]).unwrap();
             let cell = |situation| match Cell::search(searched, row, situation, KNOWN).unwrap() {
-                Cell { breaks: Some(false), .. } => '-',
+                Cell { counterexamples: Some(false), .. } => '-',
                 // Stale until the TTL expires.
                 Cell { lasting: Some(Measure { value: Some(59_000_000..=60_100_000), .. }), .. } => 'x',
                 cell => panic!("{strategy}: {cell:?}"),

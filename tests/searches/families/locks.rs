@@ -26,7 +26,7 @@ mod memcached_lock {
     #[test]
     fn one_fault_violates_mutual_exclusion() {
         let found = assert_violated(LOCK, ONE_HOLDER, "do.evict=1", 1, 1);
-        assert!(matches!(&found.added[0], Fault::Intervention { key: "evict", .. }));
+        assert!(matches!(&found.added[0], Fault::CustomFault { key: "evict", .. }));
         assert_violated(LOCK, ONE_HOLDER, "pause:c1=1", 1, 1);
     }
 

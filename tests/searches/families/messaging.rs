@@ -13,7 +13,7 @@ use faultline_transactions::components::messaging::property::IN_HANDS;
 fn faults_needed(link: &str, property: &str, faults: &str, at_most: u8) -> Option<usize> {
     let (progress, found) = Search::new(parameters(link, property, faults, at_most)).finish();
     assert_eq!(progress.not_replayed, 0);
-    assert!(matches!(progress.standing, SearchStatus::Found | SearchStatus::Covered), "{progress:?}");
+    assert!(matches!(progress.status, SearchStatus::Found | SearchStatus::Covered), "{progress:?}");
 
     let broken = found.first()?;
     let run = Run::of(broken.scenario.clone());

@@ -25,7 +25,7 @@ fn can_break(link: &str, property: &str, faults: &str) -> Option<String> {
     let (progress, found) =
         Search::new(SearchParameters { properties, budget, ..SearchParameters::of(scenario) }.with_extended_horizon())
             .finish();
-    assert!(matches!(progress.standing, SearchStatus::Found | SearchStatus::Covered), "{link}: {progress:?}");
+    assert!(matches!(progress.status, SearchStatus::Found | SearchStatus::Covered), "{link}: {progress:?}");
     found.first().map(|found| found.link().to_string())
 }
 

@@ -25,7 +25,7 @@ mod two_phase_commit {
     fn one_heuristic_decision_violates_safety() {
         for key in ["do.force-abort", "do.force-abort:p3"] {
             let found = assert_violated("1/2pc?until=5s", "agreement", key, 2, 1);
-            assert!(matches!(&found.added[0], Fault::Intervention { key: "force-abort", .. }));
+            assert!(matches!(&found.added[0], Fault::CustomFault { key: "force-abort", .. }));
         }
         assert_safe("1/2pc?until=5s", "agreement", "do.force-commit", 1);
     }

@@ -74,7 +74,7 @@ pub fn assert_violated(link: &str, property: &str, faults: &str, at_most: u8, ne
 pub fn assert_safe(link: &str, property: &str, faults: &str, at_most: u8) -> Progress {
     let (progress, found) = Search::new(parameters(link, property, faults, at_most)).finish();
     assert!(found.is_empty(), "{}", found[0].link());
-    assert_eq!((progress.standing, progress.covered), (SearchStatus::Covered, Some(at_most)));
+    assert_eq!((progress.status, progress.covered), (SearchStatus::Covered, Some(at_most)));
     progress
 }
 
@@ -90,7 +90,7 @@ fn links_by_property(found: &[Found]) -> Vec<(&'static str, String)> {
 #[test]
 fn the_result_is_independent_of_slice_size() {
     let search_parameters = || SearchParameters {
-        aim: StopCondition::Each,
+        stop_condition: StopCondition::Each,
         ..parameters("1/3pc?termination=on&until=20s", "", "crash,cut", 1)
     };
     let (whole, found) = Search::new(search_parameters()).finish();
@@ -114,7 +114,7 @@ fn faults_are_injected_only_after_the_start_instant() {
     assert_violated("1/3pc?crash=c@after:pre-commit.1:p1&t=7s", "agreement", "crash", 1, 0);
     // Nothing can be added after the run's end.
     let (progress, found) = Search::new(parameters("1/3pc?t=200s", "agreement", "crash", 2)).finish();
-    assert!(found.is_empty() && progress.candidates == 0 && progress.standing == SearchStatus::Covered);
+    assert!(found.is_empty() && progress.candidates == 0 && progress.status == SearchStatus::Covered);
 }
 
 #[test]
@@ -137,9 +137,9 @@ fn a_search_keeps_within_its_bounds() {
         Search::new(SearchParameters { bounds, ..parameters("1/2pc?until=5s", "", "crash,restart,drop", 3) }).finish().0
     };
     let few = limited(Bounds { runs_max: 100, ..Bounds::default() });
-    assert_eq!((few.standing, few.covered), (SearchStatus::OutOfRuns, Some(1)));
+    assert_eq!((few.status, few.covered), (SearchStatus::OutOfRuns, Some(1)));
     let small = limited(Bounds { memory_bytes_max: 100_000, ..Bounds::default() });
-    assert_eq!((small.standing, small.covered), (SearchStatus::OutOfMemory, Some(1)));
+    assert_eq!((small.status, small.covered), (SearchStatus::OutOfMemory, Some(1)));
     let asked = parameters("1/2pc?until=5s", "", "crash,drop", 3);
     let sentence = small.sentence(&asked, 0);
     assert!(
@@ -198,14 +198,14 @@ fn requests_and_reports_survive_serialisation() {
     let mut search = Search::new(request.parameters(KNOWN).unwrap_or_else(|bad| panic!("{}", bad.sentence())));
     search.run_slice(100);
     let early = FaultInjectionReport::of(&search);
-    assert_eq!((early.standing, early.breaks.len()), (SearchStatus::Searching, 0));
+    assert_eq!((early.status, early.counterexamples.len()), (SearchStatus::Searching, 0));
     assert!(early.sentence.en.starts_with("Searching with ") && early.trying.len() <= 1, "{early:?}");
     while search.run_slice(1_000) == SearchStatus::Searching {}
     let bytes = postcard::to_allocvec(&FaultInjectionReport::of(&search)).expect("serialisable");
     let report: FaultInjectionReport = postcard::from_bytes(&bytes).expect("deserialisable");
-    assert_eq!(report.standing, SearchStatus::Found);
-    assert_eq!(report.breaks[0].property, "agreement");
-    assert_eq!(report.breaks[0].added, ["crash=c@after:pre-commit.1:p1"]);
+    assert_eq!(report.status, SearchStatus::Found);
+    assert_eq!(report.counterexamples[0].property, "agreement");
+    assert_eq!(report.counterexamples[0].added, ["crash=c@after:pre-commit.1:p1"]);
     assert_minimal_and_replayable(&search.found()[0]);
     for (request, part) in [
         (SearchRequest { link: "1/4pc".to_owned(), ..request.clone() }, "4pc"),
@@ -254,8 +254,8 @@ mod release {
 
     /// Whether a fault has a numeric argument that the search does not try: it tries only the extremes.
     fn has_untried_argument(fault: &Fault, scenario: &Scenario) -> bool {
-        let Fault::Intervention { key, arguments, .. } = fault else { return false };
-        let declared = scenario.protocol.interventions().iter().filter(|declared| declared.key == *key);
+        let Fault::CustomFault { key, arguments, .. } = fault else { return false };
+        let declared = scenario.protocol.custom_faults().iter().filter(|declared| declared.key == *key);
         declared.flat_map(|declared| declared.arguments.iter().zip(arguments)).any(|(argument, value)| {
             matches!(argument.kind, ArgumentKind::Number) && ![argument.minimum, argument.maximum].contains(value)
         })
@@ -291,7 +291,9 @@ mod release {
                 }
                 tried += 1;
                 let (progress, found) = search.finish();
-                let [found] = &found[..] else { panic!("{}: {} {progress:?}", listed.entry.id, result.property.id) };
+                let [found] = &found[..] else {
+                    panic!("{}: {} {progress:?}", listed.scenario_spec.id, result.property.id)
+                };
                 assert!(found.added.len() <= shown.faults.len(), "{}", found.link());
                 assert_minimal_and_replayable(found);
             }

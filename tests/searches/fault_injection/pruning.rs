@@ -9,7 +9,7 @@ fn of_all_properties(link: &str, faults: &str, at_most: u8) -> SearchParameters 
     let search_parameters = parameters(link, "", faults, at_most);
     let properties =
         search_parameters.scenario.properties().filter(|property| property.kind != PropertyKind::Sometimes).collect();
-    SearchParameters { properties, aim: StopCondition::Each, ..search_parameters }
+    SearchParameters { properties, stop_condition: StopCondition::Each, ..search_parameters }
 }
 
 /// Compares a search with the unpruned one, and returns its counterexamples.
@@ -18,7 +18,7 @@ fn assert_same_as_unpruned(with: SearchParameters) -> Vec<Found> {
     let (merged, found) = Search::new(with.clone()).finish();
     let (whole, found_without) = Search::new(SearchParameters { merging: false, ..with }).finish();
     assert_eq!(links_by_property(&found), links_by_property(&found_without), "{name}");
-    assert_eq!((merged.standing, merged.covered), (whole.standing, whole.covered));
+    assert_eq!((merged.status, merged.covered), (whole.status, whole.covered));
     assert!(merged.merged > 0 && merged.steps < whole.steps && whole.merged == 0, "{name}: {merged:?}");
     assert_eq!((merged.not_replayed, whole.not_replayed), (0, 0));
     found
@@ -35,7 +35,10 @@ fn merging_changes_no_verdict() {
         ("1/3pc?participants=2&until=8s&termination=on", "crash,cut", 1),
         ("1/3pc?participants=2&until=8s&decision-retry=10s", "drop", 2),
     ] {
-        assert_same_as_unpruned(SearchParameters { aim: StopCondition::Each, ..parameters(link, "", faults, at_most) });
+        assert_same_as_unpruned(SearchParameters {
+            stop_condition: StopCondition::Each,
+            ..parameters(link, "", faults, at_most)
+        });
     }
 }
 
@@ -49,7 +52,7 @@ fn merging_held_messages_and_inboxes_changes_no_counterexample() {
         ("1/idempotent-request?on-timeout=query-give-up&until=20s", "delay,twice", 1),
         ("1/memcached-lock?lease=3s&work=500ms&think=0ms&retry=500ms&until=6s", "pause:c1", 1),
     ] {
-        let with = SearchParameters { aim: StopCondition::Each, ..parameters(link, "", faults, at_most) };
+        let with = SearchParameters { stop_condition: StopCondition::Each, ..parameters(link, "", faults, at_most) };
         assert!(!assert_same_as_unpruned(with).is_empty(), "{link}");
     }
 }
@@ -78,12 +81,12 @@ fn shares_find_the_same_counterexamples_as_one_search() {
             FaultInjectionReport::of(&search)
         };
         let alone = report(Share::WHOLE);
-        assert!(!alone.breaks.is_empty(), "{link}");
+        assert!(!alone.counterexamples.is_empty(), "{link}");
         for workers in [2, 3] {
             let shares: Vec<FaultInjectionReport> = Share::among(workers).map(report).collect();
             let (together, _) =
                 Exploring::together(&shares.iter().map(|share| (share, true)).collect::<Vec<_>>(), &parameters);
-            assert_eq!(together.breaks, alone.breaks, "{workers} workers, {link}");
+            assert_eq!(together.counterexamples, alone.counterexamples, "{workers} workers, {link}");
         }
     }
 }

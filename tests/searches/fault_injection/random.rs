@@ -40,13 +40,15 @@ fn random_fault(kind: FaultKind, run: &Run, name: &[u64]) -> Fault {
     let message = candidates[random_index("message", name, candidates.len())].name;
     let span = Span::micros([100, 700, 3_000, 1_001_000, 4_000_000][random_index("span", name, 5)]);
     match kind {
-        FaultKind::Crash => Fault::Crash { node, place: point },
-        FaultKind::PowerLoss => Fault::PowerLoss { node, place: point, kept: random_index("kept", name, 2) as u32 },
-        FaultKind::Restart => Fault::Restart { node, place: InjectionPoint::At(after("restart")) },
+        FaultKind::Crash => Fault::Crash { node, injection_point: point },
+        FaultKind::PowerLoss => {
+            Fault::PowerLoss { node, injection_point: point, kept: random_index("kept", name, 2) as u32 }
+        }
+        FaultKind::Restart => Fault::Restart { node, injection_point: InjectionPoint::At(after("restart")) },
         FaultKind::Drop => Fault::Drop { message },
         FaultKind::Duplicate => Fault::Duplicate { message, after: span },
         FaultKind::Delay => Fault::Delay { message, by: span },
-        FaultKind::Pause => Fault::Pause { node, place: point, lasting: span },
+        FaultKind::Pause => Fault::Pause { node, injection_point: point, lasting: span },
         _ => {
             let rest = (0..run.topology.nodes.len() as u8).map(NodeId).filter(|other| *other != node).collect();
             let groups = vec![vec![node], rest];
@@ -59,7 +61,8 @@ fn random_fault(kind: FaultKind, run: &Run, name: &[u64]) -> Fault {
 /// violations.
 fn cross_check(link: &str, kinds: &[FaultKind], in_all: u8, lists: u64) -> usize {
     let budget = Budget::new(kinds.iter().map(|kind| Allowance::of(*kind, 1)).collect(), in_all);
-    let search_parameters = SearchParameters { aim: StopCondition::Each, budget, ..parameters(link, "", "crash", 1) };
+    let search_parameters =
+        SearchParameters { stop_condition: StopCondition::Each, budget, ..parameters(link, "", "crash", 1) };
     let scenario = search_parameters.scenario.clone();
     let (progress, found) = Search::new(search_parameters).finish();
     assert_eq!(progress.not_replayed, 0);

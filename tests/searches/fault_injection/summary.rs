@@ -38,7 +38,7 @@ fn run_search(request: &SearchRequest) -> FaultInjectionReport {
 fn a_counterexample_is_described_and_opens_with_its_faults_listed() {
     let asked = link("1/2pc?mistake=prepared-timeout-commit");
     let report = run_search(&SearchRequest::of(&asked));
-    let [found] = &report.breaks[..] else { panic!("{:?}", report.breaks) };
+    let [found] = &report.counterexamples[..] else { panic!("{:?}", report.counterexamples) };
     assert!(!found.added.is_empty());
     assert_eq!(in_words(&found.added, &asked.scenario).len(), found.added.len());
     let opened = found.opening(KNOWN).expect("a valid link");
@@ -71,7 +71,7 @@ fn every_mistake_violates_its_property_within_its_scenarios_budget() {
                     continue;
                 }
                 let report = FaultInjectionReport::of(&search);
-                let broken = report.breaks.first().map(|found| &found.property[..]);
+                let broken = report.counterexamples.first().map(|found| &found.property[..]);
                 let expected = mistake.breaks.filter(|_| !is_out_of_scope(*protocol, parameter.key, mistake));
                 if broken != expected {
                     wrong.push(format!("{}: {broken:?}, not {expected:?}: {}", mistake.key, report.sentence));
@@ -87,12 +87,12 @@ fn every_mistake_violates_its_property_within_its_scenarios_budget() {
 fn is_out_of_scope(protocol: &dyn faultline_protocol::Protocol, parameter: &'static str, mistake: &Choice) -> bool {
     let stays_pending = |listed: Listed| {
         let run = Run::of(listed.scenario());
-        let asked = run.verdicts.iter().find(|result| result.property.id == listed.entry.about);
-        Some(listed.entry.about) == mistake.breaks
+        let asked = run.verdicts.iter().find(|result| result.property.id == listed.scenario_spec.about);
+        Some(listed.scenario_spec.about) == mistake.breaks
             && asked.is_some_and(|asked| matches!(asked.verdict, faultline_check::Verdict::NotYet { .. }))
     };
     KNOWN.scenarios().filter(|listed| listed.protocol.id() == protocol.id()).any(|listed| {
-        listed.entry.parameters.contains(&(parameter, mistake.key))
+        listed.scenario_spec.parameters.contains(&(parameter, mistake.key))
             && (Budget::of_faults(&listed.scenario().faults).is_none() || stays_pending(listed))
     })
 }

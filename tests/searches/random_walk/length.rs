@@ -15,7 +15,7 @@ const TO_CLIENTS: [&str; 2] = ["value", "elsewhere"];
 
 /// A step is one timeout, one command, one restart, one request with its response, or one delayed message.
 pub fn length(scenario: &Scenario) -> usize {
-    let is_step = |fault: &&Fault| matches!(fault, Fault::Restart { .. } | Fault::Intervention { .. });
+    let is_step = |fault: &&Fault| matches!(fault, Fault::Restart { .. } | Fault::CustomFault { .. });
     let mut steps = scenario.faults.iter().filter(is_step).count();
     let mut request: Option<MessageName> = None;
     // The Paxos table counts the actions of Paxos.tla: sending a proposal is one, receiving a response is not.

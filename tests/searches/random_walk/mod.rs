@@ -120,7 +120,7 @@ fn finds_every_mistake(protocol: &str, shortest: &[Shortest]) {
     let mut too_long = Vec::new();
     for Case { name, request, .. } in cases(protocol).filter(|case| case.name != RECORDED) {
         let report = run_walks(&request, Share::WHOLE).expect("walks");
-        let [found] = &report.breaks[..] else { panic!("{name}: {}", report.sentence) };
+        let [found] = &report.counterexamples[..] else { panic!("{name}: {}", report.sentence) };
         assert!(report.steps <= STEPS_MAX, "{name}: {} steps", report.steps);
         let Link { scenario, digest, .. } = link(&found.link);
         assert_eq!(request.properties, [found.property.as_str()], "{name}");
@@ -154,9 +154,9 @@ fn a_recorded_run_states_that_it_needs_five_servers() {
 #[test]
 fn a_search_starts_with_random_walks_where_they_apply() {
     let report = run_walks(&default_request("1/raft?mistake=length-only"), Share::WHOLE).expect("walks");
-    assert_eq!(report.standing, SearchStatus::Found);
+    assert_eq!(report.status, SearchStatus::Found);
     let report = run_walks(&default_request("1/raft"), Share::WHOLE).expect("walks");
-    assert!(report.breaks.is_empty() && report.steps < STEPS_MAX / 50, "{} steps", report.steps);
+    assert!(report.counterexamples.is_empty() && report.steps < STEPS_MAX / 50, "{} steps", report.steps);
     for text in ["1/raft?mistake=length-only&t=200ms", "1/raft?mistake=length-only&crash=s1@200ms", "1/2pc"] {
         assert_eq!(run_walks(&default_request(text), Share::WHOLE), None, "{text}");
     }
@@ -179,7 +179,7 @@ fn any_number_of_workers_finds_the_same_short_run() {
         let parts: Vec<FaultInjectionReport> =
             Share::among(workers).filter_map(|share| run_walks(&request, share)).collect();
         let parts: Vec<(&FaultInjectionReport, bool)> = parts.iter().map(|part| (part, true)).collect();
-        Exploring::together(&parts, &parameters).0.breaks
+        Exploring::together(&parts, &parameters).0.counterexamples
     };
     assert_eq!(counterexamples(3), counterexamples(1));
 }
@@ -197,7 +197,7 @@ fn correct_protocols_yield_no_counterexample() {
         let parameters = SearchParameters {
             scenario,
             properties,
-            aim: StopCondition::First,
+            stop_condition: StopCondition::First,
             steps_max: CORRECT_STEPS,
             share: Share::WHOLE,
         };

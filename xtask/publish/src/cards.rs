@@ -47,7 +47,7 @@ impl<'a> Cards<'a> {
     }
 
     pub fn write(&self, listed: Listed, run: &Run) -> Outcome {
-        let is_first = listed.protocol.first_entry().is_some_and(|first| first.id == listed.entry.id);
+        let is_first = listed.protocol.first_scenario().is_some_and(|first| first.id == listed.scenario_spec.id);
         for (language, under) in [(Language::English, ""), (Language::SimplifiedChinese, "zh/")] {
             let Some(font) = self.fonts.of(language) else { continue };
             let svg = card::write(listed, run, language);
@@ -55,7 +55,7 @@ impl<'a> Cards<'a> {
                 continue;
             }
 
-            let folder = self.site.join(format!("s/{}/{under}", listed.entry.id));
+            let folder = self.site.join(format!("s/{}/{under}", listed.scenario_spec.id));
             fs::create_dir_all(&folder).map_err(|error| unwritable(&folder, &error))?;
             self.save(&svg, font, &folder.join("card.png"))?;
         }

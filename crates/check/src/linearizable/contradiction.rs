@@ -58,12 +58,12 @@ pub fn contradiction<H: Violation>(history: &H) -> Contradiction {
         if violating.is_read { Text::new("read", "读到") } else { Text::new("replaced", "通过 CAS 替换了") };
 
     // Prefer the most specific explanation: a value that was never written, then a stale read.
-    let (says, excluded_by) = if value.is_some_and(|value| is_unwritten(history, value)) {
-        let says = say!(
+    let (text, excluded_by) = if value.is_some_and(|value| is_unwritten(history, value)) {
+        let text = say!(
             "{me} {saw} {observed}, which nobody had written.",
             "{me:#}{saw:#} {observed}，但此前从未写入过这个值。"
         );
-        (says, Vec::new())
+        (text, Vec::new())
     } else if let Some((source, newer)) = value.and_then(|value| overwritten(history, value)) {
         let other = history.access(newer);
         let who = history.client(newer);
@@ -71,13 +71,13 @@ pub fn contradiction<H: Violation>(history: &H) -> Contradiction {
         // For one client, English uses a pronoun and Chinese omits the second subject.
         let subject = if other.is_own { Text::new("it", "") } else { Text { en: who.en.clone(), zh: me.zh.clone() } };
         let had = if other.is_read { Text::new("read", "读到") } else { Text::new("written", "写入") };
-        let says = say!(
+        let text = say!(
             "{me} {saw} {observed} after {subject} had {had} {new}, and nobody wrote {observed} in between.",
             "{who:#}已经{had:#} {new}，此后{subject:#}却{saw:#} {observed}，而其间并未写入过 {observed}。"
         );
-        (says, source.into_iter().chain([newer]).collect())
+        (text, source.into_iter().chain([newer]).collect())
     } else {
-        let says = match history.version() {
+        let text = match history.version() {
             Some(version) => say!(
                 "No linearization is consistent with the response {me} received (version {version}).",
                 "{me:#}收到的响应（版本 {version}）与所有可能的线性化顺序都矛盾。"
@@ -87,13 +87,13 @@ pub fn contradiction<H: Violation>(history: &H) -> Contradiction {
                 "{me:#}{saw:#} {observed}，这与所有可能的线性化顺序都矛盾。"
             ),
         };
-        (says, involved(history))
+        (text, involved(history))
     };
 
     Contradiction {
         operation: index as u32,
         excluded_by: excluded_by.into_iter().map(|index| index as u32).collect(),
-        says,
+        text,
         possible: possible(history).and_then(|values| could_only_be(&values)),
     }
 }

@@ -25,7 +25,7 @@ pub fn explained<S: SequentialSpecification<Key = ()>>(
         Linearizability::Not { operation } => {
             let mut answered: Vec<(u64, usize)> = (0..)
                 .zip(history.calls())
-                .filter(|(_, call)| call.answer.is_some())
+                .filter(|(_, call)| call.response.is_some())
                 .map(|(index, call)| (call.returned, index))
                 .collect();
             answered.sort_unstable();
@@ -48,7 +48,7 @@ fn effects<S: SequentialSpecification>(
     history: &History<S>,
     mut order: Vec<usize>,
 ) -> Vec<(usize, S::State)> {
-    let is_indeterminate = |index: &usize| history.calls()[*index].answer.is_none();
+    let is_indeterminate = |index: &usize| history.calls()[*index].response.is_none();
     for open in order.iter().copied().filter(is_indeterminate).collect::<Vec<_>>() {
         let without: Vec<usize> = order.iter().copied().filter(|index| *index != open).collect();
         if states(specification, history, &without).len() == without.len() {
@@ -67,7 +67,7 @@ pub(super) fn states<S: SequentialSpecification>(
     let mut state = specification.initial();
     let step = |index: &usize| {
         let call = &history.calls()[*index];
-        state = specification.after(&state, &call.call, call.answer.as_ref())?;
+        state = specification.after(&state, &call.call, call.response.as_ref())?;
         Some((*index, state.clone()))
     };
     order.iter().map_while(step).collect()

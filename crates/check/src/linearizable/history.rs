@@ -11,8 +11,7 @@ pub struct Call<C, A> {
     pub process: u64,
     pub call: C,
     /// The response; none for an indeterminate operation, which may take effect at any later time, or never.
-    #[doc(alias = "response")]
-    pub answer: Option<A>,
+    pub response: Option<A>,
     /// Invocation and response times, in steps of the history; `u64::MAX` if there is no response.
     pub called: u64,
     pub returned: u64,
@@ -76,7 +75,7 @@ impl<S: SequentialSpecification> History<S> {
         }
         let index = self.calls.len();
         let called = self.step();
-        self.calls.push(Call { process, call, answer: None, called, returned: u64::MAX });
+        self.calls.push(Call { process, call, response: None, called, returned: u64::MAX });
         self.outstanding.insert(process, index);
         Ok(index)
     }
@@ -85,7 +84,7 @@ impl<S: SequentialSpecification> History<S> {
     pub fn respond(&mut self, process: u64, response: S::Answer) -> Result<usize, Outstanding> {
         let index = self.outstanding.remove(&process).ok_or(Outstanding::Nothing)?;
         let returned = self.step();
-        self.calls[index].answer = Some(response);
+        self.calls[index].response = Some(response);
         self.calls[index].returned = returned;
         Ok(index)
     }
@@ -111,7 +110,11 @@ impl<S: SequentialSpecification> History<S> {
     /// The prefix up to a step. It cannot be extended.
     pub(super) fn until(&self, step: u64) -> History<S> {
         let known = self.calls.iter().filter(|call| call.called <= step).map(|call| {
-            if call.returned <= step { call.clone() } else { Call { answer: None, returned: u64::MAX, ..call.clone() } }
+            if call.returned <= step {
+                call.clone()
+            } else {
+                Call { response: None, returned: u64::MAX, ..call.clone() }
+            }
         });
         History { calls: known.collect(), outstanding: BTreeMap::new(), steps: step }
     }

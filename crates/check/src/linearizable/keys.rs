@@ -17,8 +17,7 @@ pub struct Keys {
 pub struct VersionedAnswer {
     pub version: Option<u64>,
     /// The response.
-    #[doc(alias = "response")]
-    pub answer: RegisterAnswer<String>,
+    pub response: RegisterAnswer<String>,
 }
 
 impl SequentialSpecification for Keys {
@@ -38,7 +37,7 @@ impl SequentialSpecification for Keys {
         response: Option<&VersionedAnswer>,
     ) -> Option<Self::State> {
         let (version, value) = state;
-        let next = KeyValue::default().after(value, call, response.map(|versioned| &versioned.answer))?;
+        let next = KeyValue::default().after(value, call, response.map(|versioned| &versioned.response))?;
         let changes = match call {
             KeyValueCall::Get(_) => false,
             KeyValueCall::Put(..) | KeyValueCall::Append(..) => true,

@@ -150,7 +150,7 @@ impl<'a, S: SequentialSpecification> Object for Specified<'a, S> {
     }
 
     fn step(&self, state: &S::State, call: &Self::Action) -> Option<S::State> {
-        self.0.after(state, &call.call, call.answer.as_ref())
+        self.0.after(state, &call.call, call.response.as_ref())
     }
 }
 

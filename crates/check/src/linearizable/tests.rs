@@ -205,12 +205,12 @@ fn a_violation_names_clients_in_both_languages() {
     let sentences = |reader: u64| {
         let keys = Keys::default();
         let mut history = History::<Keys>::default();
-        for (process, call, answer) in [
+        for (process, call, response) in [
             (1, KeyValueCall::Put(String::new(), Some("1".to_owned())), RegisterAnswer::Done),
             (reader, KeyValueCall::Get(String::new()), RegisterAnswer::Holds(None)),
         ] {
             history.call(process, call).unwrap();
-            history.respond(process, VersionedAnswer { version: None, answer }).unwrap();
+            history.respond(process, VersionedAnswer { version: None, response }).unwrap();
         }
         let effort = &mut Effort::up_to(MANY);
         let verdict = verdict(&keys, &history, effort);
@@ -221,7 +221,7 @@ fn a_violation_names_clients_in_both_languages() {
         let views =
             [history_view(&keys, &history, &verdict, named, effort), shown(&keys, &history, &verdict, plain, effort)];
         views.map(|view| match view.explained {
-            show::Explained::Not(contradiction) => contradiction.says,
+            show::Explained::Not(contradiction) => contradiction.text,
             _ => panic!("the stale read is not linearizable"),
         })
     };
@@ -262,7 +262,7 @@ fn by_brute_force(history: &History<Registers>) -> bool {
     fn go(history: &History<Registers>, state: Option<u8>, linearized: u32) -> bool {
         let calls = history.calls();
         let open = |index: usize| linearized >> index & 1 == 0;
-        if (0..calls.len()).all(|index| !open(index) || calls[index].answer.is_none()) {
+        if (0..calls.len()).all(|index| !open(index) || calls[index].response.is_none()) {
             return true;
         }
         (0..calls.len()).filter(|index| open(*index)).any(|index| {
@@ -271,7 +271,7 @@ fn by_brute_force(history: &History<Registers>) -> bool {
             let specification = Registers { initial: None };
             !(0..calls.len()).any(later)
                 && specification
-                    .after(&state, &call.call, call.answer.as_ref())
+                    .after(&state, &call.call, call.response.as_ref())
                     .is_some_and(|next| go(history, next, linearized | 1 << index))
         })
     }
@@ -312,7 +312,7 @@ proptest! {
             let mut state = None;
             for index in order {
                 let call = &history.calls()[index];
-                state = specification.after(&state, &call.call, call.answer.as_ref()).unwrap();
+                state = specification.after(&state, &call.call, call.response.as_ref()).unwrap();
             }
         }
     }

@@ -73,13 +73,13 @@ pub fn history_view(
     };
 
     let operations = history.calls().iter().map(|operation| {
-        let (says, value) = words(operation);
+        let (text, value) = words(operation);
         show::Operation {
             client: (clients.of_process)(operation.process),
             called: operation.called as u32,
-            answered: operation.answer.as_ref().map(|_| operation.returned as u32),
+            answered: operation.response.as_ref().map(|_| operation.returned as u32),
             changes: !is_read(operation),
-            says,
+            text,
             value,
         }
     });
@@ -104,10 +104,10 @@ fn words(operation: &Operation) -> (Text, String) {
         }
     };
 
-    let version = operation.answer.as_ref().and_then(|response| response.version);
+    let version = operation.response.as_ref().and_then(|response| response.version);
     let observed = version.map_or_else(|| value.clone(), |version| format!("{value} (v{version})"));
     let says = match &operation.call {
-        KeyValueCall::Get(_) if operation.answer.is_none() => Text::new("read", "读"),
+        KeyValueCall::Get(_) if operation.response.is_none() => Text::new("read", "读"),
         KeyValueCall::Get(_) => say!("read {observed}", "读到 {observed}"),
         KeyValueCall::Put(..) => say!("write {observed}", "写 {observed}"),
         KeyValueCall::Append(..) => say!("append {observed}", "追加 {observed}"),
@@ -122,7 +122,7 @@ fn is_read(operation: &Operation) -> bool {
 
 /// The register's value before an operation, if its response reveals it.
 fn found(operation: &Operation) -> Option<Option<&str>> {
-    match (&operation.call, &operation.answer.as_ref()?.answer) {
+    match (&operation.call, &operation.response.as_ref()?.response) {
         (_, RegisterAnswer::Holds(value)) | (KeyValueCall::CompareAndSet(_, value, _), RegisterAnswer::Done) => {
             Some(value.as_deref())
         }
@@ -173,7 +173,7 @@ impl<'a> Violation for Prefix<'a, '_> {
     }
 
     fn version(&self) -> Option<String> {
-        Some(self.operations[self.violating].answer.as_ref()?.version?.to_string())
+        Some(self.operations[self.violating].response.as_ref()?.version?.to_string())
     }
 
     fn may_append(&self, index: usize, value: Option<&str>) -> bool {
@@ -198,8 +198,8 @@ impl<'a> Violation for Prefix<'a, '_> {
         let kept = self.operations.iter().enumerate().filter(|(index, _)| !without.contains(index));
         let operations = kept.map(|(index, operation)| match instead.filter(|_| index == self.violating) {
             Some(value) => {
-                let answer = RegisterAnswer::Holds(value.map(str::to_owned));
-                Operation { answer: Some(VersionedAnswer { version: None, answer }), ..operation.clone() }
+                let response = RegisterAnswer::Holds(value.map(str::to_owned));
+                Operation { response: Some(VersionedAnswer { version: None, response }), ..operation.clone() }
             }
             None if operation.returned > end => Operation { returned: u64::MAX, ..operation.clone() },
             None => operation.clone(),

@@ -68,8 +68,7 @@ pub enum Outcome<S> {
     /// `sometimes`: unreachable.
     NotSeen,
     /// Undecided: the search ended early.
-    #[doc(alias = "Undecided")]
-    NotJudged,
+    Undecided,
 }
 
 impl<S> Outcome<S> {
@@ -79,7 +78,7 @@ impl<S> Outcome<S> {
             Outcome::Holds | Outcome::Seen(_) => "holds",
             Outcome::Violated { .. } => "violated",
             Outcome::NotSeen => "not-seen",
-            Outcome::NotJudged => "not-judged",
+            Outcome::Undecided => "not-judged",
         }
     }
 
@@ -91,7 +90,7 @@ impl<S> Outcome<S> {
             }
             Outcome::Seen(path) => Outcome::Seen(path.without_states()),
             Outcome::NotSeen => Outcome::NotSeen,
-            Outcome::NotJudged => Outcome::NotJudged,
+            Outcome::Undecided => Outcome::Undecided,
         }
     }
 
@@ -186,7 +185,7 @@ impl<M: Model> Search<'_, M> {
             (PropertyKind::Sometimes, Some(path)) => Outcome::Seen(path),
             (PropertyKind::Always, None) if complete && witness.is_none() => Outcome::Holds,
             (PropertyKind::Sometimes, None) if complete => Outcome::NotSeen,
-            (_, None) => Outcome::NotJudged,
+            (_, None) => Outcome::Undecided,
         };
 
         let last = if outcome.is_broken() { outcome.path().map(Path::last) } else { None };
@@ -195,14 +194,14 @@ impl<M: Model> Search<'_, M> {
     }
 
     fn eventually(&mut self, position: usize) -> Outcome<M::State> {
-        let Some(graph) = &mut self.graph else { return Outcome::NotJudged };
+        let Some(graph) = &mut self.graph else { return Outcome::Undecided };
         graph.settle(|| self.order.positions(&self.shards));
         let latched = !matches!(self.evaluator.properties[position].holds, Predicate::Mark(_));
         let Some(trap) = graph.trap(1 << position, self.initial, latched) else { return Outcome::Holds };
         let first = trap.states.first().map_or(0, |position| self.reached_by(*position).1);
         match self.replay(first, &trap.actions) {
             Some(path) => Outcome::Violated { path, trapped_among: Some(trap.size) },
-            None => Outcome::NotJudged,
+            None => Outcome::Undecided,
         }
     }
 }

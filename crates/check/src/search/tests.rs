@@ -110,7 +110,7 @@ fn a_truncated_search_reports_its_limit() {
     let cut = |options| Search::new(&WHEEL, options).run();
     let report = cut(Options { states_max: 100, ..Options::default() });
     assert_eq!((report.end, report.distinct), (End::States, 100));
-    assert!(report.findings.iter().all(|finding| finding.outcome == Outcome::NotJudged));
+    assert!(report.findings.iter().all(|finding| finding.outcome == Outcome::Undecided));
     let report = cut(Options { depth_max: 10, ..Options::default() });
     assert_eq!((report.end, report.depth, report.distinct), (End::Depth, 10, 19));
     assert_eq!(report.frontier, 2);

@@ -11,8 +11,7 @@ pub struct Allowance {
     /// The target of a node fault, either end of a message, or the node that a partition isolates.
     pub node: Option<NodeId>,
     /// For custom faults: only this one.
-    #[doc(alias = "custom_fault")]
-    pub intervention: Option<&'static str>,
+    pub custom_fault: Option<&'static str>,
     pub most: u8,
 }
 
@@ -49,7 +48,7 @@ impl Budget {
     /// These faults, and no more than `in_all` of them together. None if there are more than [`ALLOWANCES_MAX`].
     pub fn new(mut allowances: Vec<Allowance>, in_all: u8) -> Option<Budget> {
         sort_by_key(&mut allowances, |a| {
-            (a.node.is_none(), a.intervention.is_none(), a.node, a.allowed, a.intervention)
+            (a.node.is_none(), a.custom_fault.is_none(), a.node, a.allowed, a.custom_fault)
         });
         (allowances.len() <= ALLOWANCES_MAX).then_some(Budget { allowances, in_all, ..Budget::default() })
     }
@@ -57,7 +56,7 @@ impl Budget {
     /// Adds an allowance for any node. Does nothing if the budget already has [`ALLOWANCES_MAX`].
     #[must_use]
     pub fn with(self, allowed: FaultKind, most: u8) -> Budget {
-        let more = Allowance { allowed, node: None, intervention: None, most };
+        let more = Allowance { allowed, node: None, custom_fault: None, most };
         let allowances = self.allowances.iter().copied().chain([more]).collect();
         match Budget::new(allowances, self.in_all.saturating_add(most)) {
             Some(Budget { allowances, in_all, .. }) => Budget { allowances, in_all, ..self },
@@ -135,7 +134,7 @@ impl Remaining {
             allowance.allowed == allowed
                 && remaining > 0
                 && allowance.node.is_none_or(|node| target.is_at(node))
-                && allowance.intervention.is_none_or(|wanted| wanted == key)
+                && allowance.custom_fault.is_none_or(|wanted| wanted == key)
         };
         let index = budget.allowances.iter().zip(self.each).position(fits)?;
 

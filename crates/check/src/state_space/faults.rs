@@ -68,8 +68,8 @@ impl Expansion<'_> {
             }
         }
 
-        if has(FaultKind::Intervention) {
-            actions.extend((0..space.custom_faults.len() as u16).map(Act::Intervene));
+        if has(FaultKind::CustomFault) {
+            actions.extend((0..space.custom_faults.len() as u16).map(Act::CustomFault));
         }
     }
 
@@ -86,7 +86,7 @@ impl Expansion<'_> {
             Act::Drop(_) => (FaultKind::Drop, ""),
             Act::Duplicate(_) => (FaultKind::Duplicate, ""),
             Act::Cut(number) => (partition(space.cut(number).1), ""),
-            Act::Intervene(index) => (FaultKind::Intervention, space.custom_faults[usize::from(index)].key),
+            Act::CustomFault(index) => (FaultKind::CustomFault, space.custom_faults[usize::from(index)].key),
         };
 
         let target = match act {

@@ -83,8 +83,7 @@ pub enum Act {
     /// The partition with this number heals.
     Heal(FaultIndex),
     /// The custom fault at this index.
-    #[doc(alias = "CustomFault")]
-    Intervene(u16),
+    CustomFault(u16),
 }
 
 impl Act {
@@ -209,7 +208,7 @@ impl StateSpace {
             | Act::Restart(node)
             | Act::Pause(node)
             | Act::Wake(node) => Some(node),
-            Act::Intervene(index) => Some(self.custom_faults[usize::from(index)].node),
+            Act::CustomFault(index) => Some(self.custom_faults[usize::from(index)].node),
             Act::Cut(_) | Act::Heal(_) => None,
         }
     }
@@ -244,7 +243,7 @@ impl StateSpace {
                 world.cut_now(number, sides, *one_way, recorder);
             }
             Act::Heal(number) => world.heal_now(number, &self.cut(number).0, recorder),
-            Act::Intervene(index) => {
+            Act::CustomFault(index) => {
                 let CustomFaultCall { node, key, arguments } = &self.custom_faults[usize::from(index)];
                 if !world.inject_custom_now(*node, key, arguments, recorder) {
                     return None;

@@ -155,7 +155,7 @@ impl Model for StateSpace {
             Act::Wake(node) => format!("{} resumes", names.node(node)),
             Act::Cut(number) => format!("{} begins", self.partition_name(number)),
             Act::Heal(number) => format!("{} heals", self.partition_name(number)),
-            Act::Intervene(index) => {
+            Act::CustomFault(index) => {
                 let CustomFaultCall { node, key, arguments } = &self.custom_faults[usize::from(index)];
                 let arguments: String = arguments.iter().map(|argument| format!(".{argument}")).collect();
                 format!("{key}{arguments} is injected at {}", names.node(*node))

@@ -81,27 +81,29 @@ impl Run<'_> {
         match act {
             Act::Happens(action) => self.happens(world, action),
             Act::CrashesIn(action, effects) => {
-                let place = world.point_in_handler(action, rule, effects);
+                let injection_point = world.point_in_handler(action, rule, effects);
                 self.happens(world, action);
                 let Some(node) = world.node_of(action) else { return };
-                let place = place.unwrap_or_else(|| InjectionPoint::At(self.now()));
-                self.inject(Fault::Crash { node, place });
+                let injection_point = injection_point.unwrap_or_else(|| InjectionPoint::At(self.now()));
+                self.inject(Fault::Crash { node, injection_point });
             }
             Act::PausesIn(action, effects) => {
-                let place = world.point_in_handler(action, rule, effects);
+                let injection_point = world.point_in_handler(action, rule, effects);
                 self.happens(world, action);
                 let Some(node) = world.node_of(action) else { return };
                 let since = self.schedule().instant(self.actions.saturating_sub(1), self.pace());
-                match place {
-                    Some(place) => {
-                        self.lasts(Fault::Pause { node, place, lasting: Span::ZERO }, since, Act::Wake(node))
+                match injection_point {
+                    Some(injection_point) => {
+                        self.lasts(Fault::Pause { node, injection_point, lasting: Span::ZERO }, since, Act::Wake(node))
                     }
                     None => self.pauses(node),
                 }
             }
-            Act::Crash(node) => self.inject_now(|place| Fault::Crash { node, place }),
-            Act::PowerLoss { node, kept } => self.inject_now(|place| Fault::PowerLoss { node, place, kept }),
-            Act::Restart(node) => self.inject_now(|place| Fault::Restart { node, place }),
+            Act::Crash(node) => self.inject_now(|injection_point| Fault::Crash { node, injection_point }),
+            Act::PowerLoss { node, kept } => {
+                self.inject_now(|injection_point| Fault::PowerLoss { node, injection_point, kept })
+            }
+            Act::Restart(node) => self.inject_now(|injection_point| Fault::Restart { node, injection_point }),
             Act::Pause(node) => self.pauses(node),
             Act::Drop(index) => {
                 if let Some(message) = world.message_in_flight(index) {
@@ -120,10 +122,10 @@ impl Run<'_> {
                 self.lasts(Fault::Partition { groups, one_way, at, lasting: None }, at, Act::Heal(number));
             }
             Act::Wake(_) | Act::Heal(_) => self.ends(act),
-            Act::Intervene(place) => {
+            Act::CustomFault(injection_point) => {
                 let CustomFaultCall { node, key, arguments } =
-                    self.state_space.custom_faults[usize::from(place)].clone();
-                self.inject_now(|place| Fault::Intervention { node, place, key, arguments });
+                    self.state_space.custom_faults[usize::from(injection_point)].clone();
+                self.inject_now(|injection_point| Fault::CustomFault { node, injection_point, key, arguments });
             }
         }
     }
@@ -148,7 +150,11 @@ impl Run<'_> {
 
     fn pauses(&mut self, node: NodeId) {
         let at = self.now();
-        self.lasts(Fault::Pause { node, place: InjectionPoint::At(at), lasting: Span::ZERO }, at, Act::Wake(node));
+        self.lasts(
+            Fault::Pause { node, injection_point: InjectionPoint::At(at), lasting: Span::ZERO },
+            at,
+            Act::Wake(node),
+        );
     }
 
     fn lasts(&mut self, fault: Fault, since: Instant, ends_with: Act) {

@@ -88,7 +88,7 @@ impl Program {
         let alone = code(&self.source)?;
         let padded = code(&("\n".repeat(padding) + &self.source))?;
         let link = Link::read(&link_of_code(padded, &self.query), catalogue)
-            .map_err(|error| Failure::Input(format!("“{}”: {}. {}", error.part, error.what, error.mend)))?;
+            .map_err(|error| Failure::Input(format!("“{}”: {}. {}", error.part, error.what, error.fix)))?;
         Ok(Compiled { link, shift: self.fence - padding, codes: Some([padded, alone]), file: Some(self.file.clone()) })
     }
 }

@@ -57,8 +57,7 @@ pub enum Guarantee {
 /// An algorithm with its state: it picks the provider that a request goes to.
 pub trait Balancer {
     /// The guarantees that the algorithm is checked against.
-    #[doc(alias = "guarantees")]
-    fn aims(&self) -> &'static [Guarantee];
+    fn guarantees(&self) -> &'static [Guarantee];
 
     /// Picks an available provider, if there is one.
     fn pick(&mut self, request: &Request, fleet: &Fleet) -> Option<Index>;

@@ -247,13 +247,13 @@ impl<M: Carries<Message<B>>, B: Body> Role for Server<M, B> {
         self.producers.remove(&peer);
     }
 
-    fn face(&self, _disk: &Log<B>) -> NodeStatus {
+    fn status(&self, _disk: &Log<B>) -> NodeStatus {
         let halves = self.log.halves().next().is_some();
         let waiting = self.log.waiting().next().is_some();
         match (halves, waiting) {
-            (true, _) => NodeStatus { word: Text::new("half message", "有半消息"), mood: StatusKind::Waiting },
-            (false, true) => NodeStatus { word: Text::new("delivering", "投递中"), mood: StatusKind::Busy },
-            (false, false) => NodeStatus { word: Text::new("idle", "空闲"), mood: StatusKind::Idle },
+            (true, _) => NodeStatus { word: Text::new("half message", "有半消息"), kind: StatusKind::Waiting },
+            (false, true) => NodeStatus { word: Text::new("delivering", "投递中"), kind: StatusKind::Busy },
+            (false, false) => NodeStatus { word: Text::new("idle", "空闲"), kind: StatusKind::Idle },
         }
     }
 }

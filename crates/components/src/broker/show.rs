@@ -69,5 +69,5 @@ pub fn half_mailboxes<B: Body>(node: NodeId, log: &Log<B>, checking: &Checking) 
 }
 
 fn queued_message<B: Body>(body: &B, state: Text, kind: StatusKind) -> QueuedMessage {
-    QueuedMessage { name: format!("t{}", body.subject().0), state, mood: kind }
+    QueuedMessage { name: format!("t{}", body.subject().0), state, kind }
 }

@@ -99,11 +99,11 @@ pub fn response_label(response: Response, context: &EventContext) -> MessageLabe
         Response::Value { value, .. } => {
             MessageLabel::new(say!("counter = {value}", "计数器 = {value}"), literal(format_args!("= {value}")))
         }
-        Response::Elsewhere { leader: Some(leader), .. } => {
+        Response::NotLeader { leader: Some(leader), .. } => {
             let leader = context.display_name(leader);
             MessageLabel::new(say!("redirect to {leader}", "重定向到{}", leader.zh), not_leader)
         }
-        Response::Elsewhere { leader: None, .. } => MessageLabel::of(not_leader),
+        Response::NotLeader { leader: None, .. } => MessageLabel::of(not_leader),
     }
 }
 

@@ -15,8 +15,7 @@ pub enum Response {
     /// The counter's value.
     Value { number: u32, value: u32 },
     /// NotLeader, with a hint if the server knows the leader.
-    #[doc(alias = "NotLeader")]
-    Elsewhere { number: u32, leader: Option<NodeId> },
+    NotLeader { number: u32, leader: Option<NodeId> },
 }
 
 /// The messages and timers that a protocol provides for its clients.
@@ -25,11 +24,9 @@ pub trait ClientMessages: Named {
     /// The timer for the next request.
     const NEXT: Self::Timer;
     /// The request timeout.
-    #[doc(alias = "TIMEOUT")]
-    const PATIENCE: Self::Timer;
+    const TIMEOUT: Self::Timer;
     /// The message that sends a request.
-    #[doc(alias = "send_request")]
-    fn ask(number: u32, reads: bool) -> Self;
+    fn send_request(number: u32, reads: bool) -> Self;
     fn answer(&self) -> Option<Response>;
 }
 
@@ -49,8 +46,7 @@ pub struct Setup {
     /// The think time after each response.
     pub interval: Span,
     /// The request timeout.
-    #[doc(alias = "timeout")]
-    pub patience: Span,
+    pub timeout: Span,
     /// The retry delay while there is no leader.
     pub again: Span,
 }
@@ -130,8 +126,8 @@ impl<M: ClientMessages> Client<M> {
 
     fn send_request(&self, turn: &mut Turn<Self>) {
         let number = self.number;
-        turn.set(M::PATIENCE, self.setup.patience);
-        turn.send(self.server, M::ask(number, self.setup.reads));
+        turn.set(M::TIMEOUT, self.setup.timeout);
+        turn.send(self.server, M::send_request(number, self.setup.reads));
     }
 
     fn try_next_server(&mut self) {
@@ -174,19 +170,19 @@ impl<M: ClientMessages> Role for Client<M> {
                 self.recent.value = Some(value);
                 self.recent.answered = turn.now();
                 self.server = from;
-                turn.cancel(M::PATIENCE);
+                turn.cancel(M::TIMEOUT);
                 if !self.is_done() {
                     turn.set(M::NEXT, self.setup.interval);
                 }
             }
-            Some(Response::Elsewhere { number, leader }) if number == self.number && self.is_waiting() => {
+            Some(Response::NotLeader { number, leader }) if number == self.number && self.is_waiting() => {
                 match leader {
                     Some(leader) if leader != from => {
                         self.server = leader;
                         self.send_request(turn);
                     }
                     // An election is in progress: retry soon.
-                    _ => turn.set(M::PATIENCE, self.setup.again),
+                    _ => turn.set(M::TIMEOUT, self.setup.again),
                 }
             }
             _ => {}
@@ -211,7 +207,7 @@ impl<M: ClientMessages> Role for Client<M> {
         self.send_request(turn);
     }
 
-    fn intervene(&mut self, key: &str, _arguments: &[u32], turn: &mut Turn<Self>) -> bool {
+    fn on_custom_fault(&mut self, key: &str, _arguments: &[u32], turn: &mut Turn<Self>) -> bool {
         if key != REQUEST.key || !self.setup.is_on_demand() || self.is_waiting() {
             return false;
         }
@@ -221,10 +217,10 @@ impl<M: ClientMessages> Role for Client<M> {
         true
     }
 
-    fn face(&self, _disk: &Diskless) -> NodeStatus {
+    fn status(&self, _disk: &Diskless) -> NodeStatus {
         match (self.is_waiting(), self.told) {
             (true, _) => NodeStatus::new("Waiting", "等待响应", StatusKind::Waiting),
-            (false, Some(value)) => NodeStatus { word: say!("Got {value}", "得到 {value}"), mood: StatusKind::Idle },
+            (false, Some(value)) => NodeStatus { word: say!("Got {value}", "得到 {value}"), kind: StatusKind::Idle },
             (false, None) => NodeStatus::new("Idle", "空闲", StatusKind::Idle),
         }
     }
@@ -239,11 +235,11 @@ pub fn narrate<M: ClientMessages>(context: &EventContext, _name: fn(NodeId) -> &
         StepKind::Fire(_) if context.fired::<M::Timer>()?.kind() != M::NEXT.kind() => {
             Some(say!("{me} has not received a result and retries on {server}", "{me:#}未收到结果，向{server:#}重试"))
         }
-        StepKind::Strike(_) if context.sent::<M>().next().is_none() => None,
-        StepKind::Fire(_) | StepKind::Strike(_) if client.setup.reads => {
+        StepKind::Inject(_) if context.sent::<M>().next().is_none() => None,
+        StepKind::Fire(_) | StepKind::Inject(_) if client.setup.reads => {
             Some(say!("{me} sends a read request to {server}", "{me:#}向{server:#}发送读请求"))
         }
-        StepKind::Fire(_) | StepKind::Strike(_) => {
+        StepKind::Fire(_) | StepKind::Inject(_) => {
             Some(say!("{me} asks {server} to increment the counter", "{me:#}请求{server:#}给计数器加一"))
         }
         StepKind::Deliver(_) => match context.delivered::<M>()?.answer()? {
@@ -253,10 +249,10 @@ pub fn narrate<M: ClientMessages>(context: &EventContext, _name: fn(NodeId) -> &
             Response::Value { value, .. } => {
                 Some(say!("{me} receives the response: the counter is {value}", "{me:#}收到响应：计数器为 {value}"))
             }
-            Response::Elsewhere { .. } if context.sent::<M>().next().is_some() => {
+            Response::NotLeader { .. } if context.sent::<M>().next().is_some() => {
                 Some(say!("{me} follows the redirect and retries on {server}", "{me:#}被重定向到{server:#}并重试"))
             }
-            Response::Elsewhere { .. } => {
+            Response::NotLeader { .. } => {
                 Some(say!("{me} cannot find the leader and will retry", "{me:#}没有找到 Leader，稍后重试"))
             }
         },

@@ -29,7 +29,7 @@ pub fn history<M: ClientMessages>(context: &EventContext) -> History {
 type Call = linearizable::Call<CounterCall, u32>;
 
 fn operation(call: &Call) -> Operation {
-    let says = match (call.call, call.answer) {
+    let text = match (call.call, call.response) {
         (CounterCall::Add, None) => Text::same("+1"),
         (CounterCall::Add, Some(value)) => say!("+1 → {value}", "+1 → {value}"),
         (CounterCall::Read, None) => Text::new("read", "读"),
@@ -38,10 +38,10 @@ fn operation(call: &Call) -> Operation {
     Operation {
         client: client(call),
         called: call.called as u32,
-        answered: call.answer.map(|_| call.returned as u32),
+        answered: call.response.map(|_| call.returned as u32),
         changes: call.call == CounterCall::Add,
-        says,
-        value: call.answer.map_or(String::new(), |value| value.to_string()),
+        text,
+        value: call.response.map_or(String::new(), |value| value.to_string()),
     }
 }
 
@@ -72,17 +72,17 @@ pub fn explained<S: SequentialSpecification<Key = ()>>(
 /// Explains an impossible response: the counter never decreases, and never exceeds the number of increments.
 fn contradiction(calls: &[Call], index: usize, name: &dyn Fn(NodeId) -> Text) -> Contradiction {
     let wrong = &calls[index];
-    let returned = wrong.answer.unwrap_or(0);
+    let returned = wrong.response.unwrap_or(0);
     let is_increment = wrong.call == CounterCall::Add;
     let before = calls.iter().enumerate().filter(|(_, call)| call.returned < wrong.called);
-    let highest = before.filter_map(|(index, call)| Some((call.answer?, call.returned, index))).max();
+    let highest = before.filter_map(|(index, call)| Some((call.response?, call.returned, index))).max();
     // Only operations that completed before the call give a lower bound.
     let least = highest.map_or(0, |(value, ..)| value) + u32::from(is_increment);
     let added = |call: &&Call| call.call == CounterCall::Add && call.called < wrong.returned;
     let most = calls.iter().filter(added).count() as u32;
     let excluded_by = highest.filter(|_| returned < least).map(|(.., index)| index);
     let me = name(client(wrong));
-    let says = match excluded_by.map(|index| &calls[index]) {
+    let text = match excluded_by.map(|index| &calls[index]) {
         Some(other) => regression(wrong, other, &me, &name(client(other))),
         None if returned > most => {
             say!(
@@ -97,7 +97,7 @@ fn contradiction(calls: &[Call], index: usize, name: &dyn Fn(NodeId) -> Text) ->
     Contradiction {
         operation: index as u32,
         excluded_by: excluded_by.into_iter().map(|index| index as u32).collect(),
-        says,
+        text,
         // With concurrent increments, not every value in the range is possible for an increment.
         possible: (!is_increment || least == most).then(|| possible(least, most)),
     }
@@ -105,8 +105,8 @@ fn contradiction(calls: &[Call], index: usize, name: &dyn Fn(NodeId) -> Text) ->
 
 /// Describes a response that contradicts an earlier one.
 fn regression(wrong: &Call, other: &Call, me: &Text, earlier: &Text) -> Text {
-    let returned = wrong.answer.unwrap_or(0);
-    let value = other.answer.unwrap_or(0);
+    let returned = wrong.response.unwrap_or(0);
+    let value = other.response.unwrap_or(0);
     // Name the client only once if it made both calls.
     let (subject, later) = if earlier == me { ("it", &Text::NONE) } else { (&*earlier.en, me) };
     let had = match other.call {

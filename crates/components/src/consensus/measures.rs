@@ -43,7 +43,7 @@ pub fn timeline<M: ClientMessages>(trace: &Trace, faults: &[Fault]) -> Option<Ti
 /// The measures that every protocol starts with: messages, fsyncs, completed requests and latency.
 pub fn costs<C, A: Copy>(requests: &[TrackedRequest<C, A>], run: &Finished) -> Vec<Measure> {
     let messages = run.trace.messages.len() as u64;
-    let answered = requests.iter().filter(|request| request.answer.is_some()).count() as u64;
+    let answered = requests.iter().filter(|request| request.response.is_some()).count() as u64;
     let median = Total::percentile(&latencies(requests, run), 50);
     let measure = |id, en, zh, unit, total: Total| run.measure(id, Text::new(en, zh), unit, total);
 
@@ -73,7 +73,7 @@ fn latencies<C, A: Copy>(requests: &[TrackedRequest<C, A>], run: &Finished) -> V
     let mut latencies = Vec::new();
     for (index, request) in requests.iter().enumerate() {
         let (called, ended) = request.times(run.trace);
-        if request.answer.is_some() {
+        if request.response.is_some() {
             latencies.push(run.duration(called, Some(ended)));
             continue;
         }
@@ -90,7 +90,7 @@ fn latencies<C, A: Copy>(requests: &[TrackedRequest<C, A>], run: &Finished) -> V
 fn timed(requests: &[TrackedRequest<CounterCall, u32>], trace: &Trace) -> Vec<TimedRequest> {
     let mut last_returned: SortedMap<u32, StepIndex> = SortedMap::new();
     for (step, value) in
-        requests.iter().filter(|request| request.call == CounterCall::Add).filter_map(|request| request.answer)
+        requests.iter().filter(|request| request.call == CounterCall::Add).filter_map(|request| request.response)
     {
         let last = last_returned.entry(value).or_default();
         *last = step.max(*last);
@@ -98,7 +98,7 @@ fn timed(requests: &[TrackedRequest<CounterCall, u32>], trace: &Trace) -> Vec<Ti
     let timed = |request: &TrackedRequest<CounterCall, u32>| {
         let writes = request.call == CounterCall::Add;
         let (called, ended) = request.times(trace);
-        let service = match request.answer {
+        let service = match request.response {
             None => Service::Failed,
             Some((step, value)) if writes && last_returned.get(&value) != Some(&step) => Service::Lost,
             Some(_) => Service::Served,

@@ -14,15 +14,14 @@ pub struct TrackedRequest<C, A> {
     pub call: C,
     pub called: StepIndex,
     /// The response.
-    #[doc(alias = "response")]
-    pub answer: Option<(StepIndex, A)>,
+    pub response: Option<(StepIndex, A)>,
 }
 
 impl<C, A: Copy> TrackedRequest<C, A> {
     /// When it was invoked, and when it completed or the run ended.
     pub fn times(&self, trace: &Trace) -> (Instant, Instant) {
         let at = |step: StepIndex| trace.steps[step as usize].at;
-        (at(self.called), self.answer.map_or(trace.end(), |(step, _)| at(step)))
+        (at(self.called), self.response.map_or(trace.end(), |(step, _)| at(step)))
     }
 }
 
@@ -35,19 +34,19 @@ pub fn steps_until(context: &EventContext) -> usize {
 pub fn recorded<S: SequentialSpecification>(
     requests: Vec<TrackedRequest<S::Call, S::Answer>>,
 ) -> linearizable::History<S> {
-    let call = |TrackedRequest { client, call, called, answer }: TrackedRequest<S::Call, S::Answer>| Call {
+    let call = |TrackedRequest { client, call, called, response }: TrackedRequest<S::Call, S::Answer>| Call {
         process: client.0.into(),
         call,
         called: called.into(),
-        returned: answer.as_ref().map_or(u64::MAX, |(step, _)| (*step).into()),
-        answer: answer.map(|(_, answer)| answer),
+        returned: response.as_ref().map_or(u64::MAX, |(step, _)| (*step).into()),
+        response: response.map(|(_, response)| response),
     };
     linearizable::History::of(requests.into_iter().map(call).collect())
 }
 
 /// The requests that clients of `M` made in the first `steps` steps.
 pub fn requests<M: ClientMessages>(trace: &Trace, steps: usize) -> Vec<TrackedRequest<CounterCall, u32>> {
-    let [adds, reads] = [false, true].map(|reads| M::ask(0, reads).kind());
+    let [adds, reads] = [false, true].map(|reads| M::send_request(0, reads).kind());
     let mut requests: Vec<TrackedRequest<CounterCall, u32>> = Vec::new();
     // Each client's latest request: its serial number and its index in `requests`.
     let mut last: SortedMap<NodeId, (Subject, usize)> = SortedMap::new();
@@ -70,7 +69,7 @@ pub fn requests<M: ClientMessages>(trace: &Trace, steps: usize) -> Vec<TrackedRe
                     (CounterCall::Read, requests.len())
                 };
                 if position == requests.len() {
-                    requests.push(TrackedRequest { client, call, called: index, answer: None });
+                    requests.push(TrackedRequest { client, call, called: index, response: None });
                 }
                 last.insert(client, (subject, position));
             }
@@ -79,7 +78,7 @@ pub fn requests<M: ClientMessages>(trace: &Trace, steps: usize) -> Vec<TrackedRe
                 if let Some(Response::Value { value, .. }) = message.payload.get().and_then(M::answer)
                     && let Some(position) = position_of(message.name.subject)
                 {
-                    requests[position].answer.get_or_insert((index, value));
+                    requests[position].response.get_or_insert((index, value));
                 }
             }
             _ => {}

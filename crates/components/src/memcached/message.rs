@@ -7,17 +7,15 @@ use faultline_protocol::prelude::*;
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub enum Message {
     /// A request.
-    #[doc(alias = "Request")]
-    Ask { number: u32, command: Command },
+    Request { number: u32, command: Command },
     /// The response.
-    #[doc(alias = "Response")]
-    Answer { number: u32, reply: Reply },
+    Response { number: u32, reply: Reply },
 }
 
 impl Named for Message {
     fn kind(&self) -> &'static str {
         match self {
-            Message::Ask { command, .. } => match command {
+            Message::Request { command, .. } => match command {
                 Command::Set { .. } => "set",
                 Command::Add { .. } => "add",
                 Command::Cas { .. } => "cas",
@@ -26,7 +24,7 @@ impl Named for Message {
                 Command::Delete { .. } => "delete",
                 Command::DeleteUnique { .. } => "delete-unique",
             },
-            Message::Answer { reply, .. } => match reply {
+            Message::Response { reply, .. } => match reply {
                 Reply::Stored => "stored",
                 Reply::NotStored => "not-stored",
                 Reply::Exists => "exists",
@@ -40,14 +38,14 @@ impl Named for Message {
 
     fn subject(&self) -> Subject {
         match self {
-            Message::Ask { number, .. } | Message::Answer { number, .. } => Subject(*number),
+            Message::Request { number, .. } | Message::Response { number, .. } => Subject(*number),
         }
     }
 
     fn tone(&self) -> Tone {
         match self {
-            Message::Ask { .. } => Tone::Request,
-            Message::Answer { .. } => Tone::Reply,
+            Message::Request { .. } => Tone::Request,
+            Message::Response { .. } => Tone::Reply,
         }
     }
 }

@@ -43,9 +43,9 @@ impl<M: Carries<Message>> Role for Server<M> {
     }
 
     fn receive(&mut self, from: NodeId, message: &M, turn: &mut Turn<Self>) {
-        if let Some(Message::Ask { number, command }) = message.carried() {
+        if let Some(Message::Request { number, command }) = message.carried() {
             let reply = self.memory.execute(command, turn.now());
-            turn.send(from, M::carrying(Message::Answer { number: *number, reply }));
+            turn.send(from, M::carrying(Message::Response { number: *number, reply }));
         }
     }
 
@@ -54,16 +54,16 @@ impl<M: Carries<Message>> Role for Server<M> {
     }
 
     /// `evict` removes the configured key.
-    fn intervene(&mut self, key: &str, _arguments: &[u32], turn: &mut Turn<Self>) -> bool {
+    fn on_custom_fault(&mut self, key: &str, _arguments: &[u32], turn: &mut Turn<Self>) -> bool {
         let evicted = self.setup.evictable.clone();
         key == "evict" && self.memory.peek(&evicted, turn.now()).is_some() && self.memory.evict(&evicted)
     }
 
-    fn face(&self, _disk: &Diskless) -> NodeStatus {
+    fn status(&self, _disk: &Diskless) -> NodeStatus {
         if self.memory.is_empty() {
-            NodeStatus { word: Text::new("Empty", "空"), mood: StatusKind::Idle }
+            NodeStatus { word: Text::new("Empty", "空"), kind: StatusKind::Idle }
         } else {
-            NodeStatus { word: Text::new("Up", "正常"), mood: StatusKind::Busy }
+            NodeStatus { word: Text::new("Up", "正常"), kind: StatusKind::Busy }
         }
     }
 }

@@ -10,11 +10,9 @@ use faultline_protocol::prelude::*;
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub enum Message {
     /// The reply echoes the client's request number, so that a late reply can be ignored.
-    #[doc(alias = "Request")]
-    Ask { number: u32, command: Command },
+    Request { number: u32, command: Command },
     /// The response.
-    #[doc(alias = "Response")]
-    Answer { number: u32, reply: Reply },
+    Response { number: u32, reply: Reply },
     /// A Pub/Sub message.
     Published { channel: Word, text: Word },
     /// `PSYNC`: a replica requests a full sync and all later changes.
@@ -28,8 +26,7 @@ pub enum Message {
     /// `REPLICAOF`: the sender is the new primary, and the receiver becomes its replica.
     Follow,
     /// `REPLCONF GETACK`.
-    #[doc(alias = "GetAck")]
-    HowFar { number: u32 },
+    GetAck { number: u32 },
     /// `REPLCONF ACK`: the replica has every change sent before that `GETACK`.
     ThisFar { number: u32 },
 }
@@ -37,7 +34,7 @@ pub enum Message {
 impl Named for Message {
     fn kind(&self) -> &'static str {
         match self {
-            Message::Ask { command, .. } => match command {
+            Message::Request { command, .. } => match command {
                 Command::Set { .. } => "set",
                 Command::Get { .. } => "get",
                 Command::Del { .. } => "del",
@@ -61,7 +58,7 @@ impl Named for Message {
                 Command::Unsubscribe { .. } => "unsubscribe",
                 Command::Wait { .. } => "wait",
             },
-            Message::Answer { reply, .. } => match reply {
+            Message::Response { reply, .. } => match reply {
                 Reply::Ok => "ok",
                 Reply::Nil => "nil",
                 Reply::Integer(_) => "integer",
@@ -73,7 +70,7 @@ impl Named for Message {
             Message::Synchronise => "psync",
             Message::Everything { .. } => "full-sync",
             Message::Changed { .. } => "replicate",
-            Message::HowFar { .. } => "replconf-getack",
+            Message::GetAck { .. } => "replconf-getack",
             Message::ThisFar { .. } => "replconf-ack",
             Message::Promoted => "promoted",
             Message::Follow => "follow",
@@ -82,9 +79,9 @@ impl Named for Message {
 
     fn subject(&self) -> Subject {
         match self {
-            Message::Ask { number, .. }
-            | Message::Answer { number, .. }
-            | Message::HowFar { number }
+            Message::Request { number, .. }
+            | Message::Response { number, .. }
+            | Message::GetAck { number }
             | Message::ThisFar { number } => Subject(*number),
             _ => Subject::NONE,
         }
@@ -92,7 +89,7 @@ impl Named for Message {
 
     fn tone(&self) -> Tone {
         match self {
-            Message::Ask { .. } | Message::Synchronise | Message::HowFar { .. } => Tone::Request,
+            Message::Request { .. } | Message::Synchronise | Message::GetAck { .. } => Tone::Request,
             _ => Tone::Reply,
         }
     }

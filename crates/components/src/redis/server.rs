@@ -84,7 +84,7 @@ impl<M: Carries<Message>> Server<M> {
         if self.setup.persistence == Persistence::Always && !executed.changes.is_empty() {
             turn.fsync();
         }
-        turn.send(from, M::carrying(Message::Answer { number, reply: executed.reply }));
+        turn.send(from, M::carrying(Message::Response { number, reply: executed.reply }));
         for record in executed.changes {
             self.replicate(&record, turn);
         }
@@ -226,7 +226,7 @@ impl<M: Carries<Message>> Role for Server<M> {
     fn receive(&mut self, from: NodeId, message: &M, turn: &mut Turn<Self>) {
         match message.carried() {
             _ if self.stays_out => {}
-            Some(Message::Ask { number, command }) => self.handle_command(from, *number, command, turn),
+            Some(Message::Request { number, command }) => self.handle_command(from, *number, command, turn),
             Some(Message::Synchronise) => {
                 self.replicas.insert(from);
                 turn.send_connected(from, M::carrying(Message::Everything { keys: self.keys.clone() }));
@@ -237,7 +237,7 @@ impl<M: Carries<Message>> Role for Server<M> {
             Some(Message::Changed { record }) if self.master == Some(from) => {
                 self.apply_replicated(record.clone(), turn)
             }
-            Some(Message::HowFar { number }) if self.master == Some(from) => {
+            Some(Message::GetAck { number }) if self.master == Some(from) => {
                 turn.send_connected(from, M::carrying(Message::ThisFar { number: *number }));
             }
             Some(Message::ThisFar { number }) => self.on_ack(from, *number, turn),
@@ -272,7 +272,7 @@ impl<M: Carries<Message>> Role for Server<M> {
 
     /// `fail-over`: an operator or Sentinel promotes this replica and notifies the clients. `evict`: evicts the key at
     /// the given position in key order, from 1 (`maxmemory-policy`).
-    fn intervene(&mut self, key: &str, arguments: &[u32], turn: &mut Turn<Self>) -> bool {
+    fn on_custom_fault(&mut self, key: &str, arguments: &[u32], turn: &mut Turn<Self>) -> bool {
         if let ("evict", [position]) = (key, arguments) {
             return self.evict(*position, turn);
         }
@@ -290,13 +290,13 @@ impl<M: Carries<Message>> Role for Server<M> {
         true
     }
 
-    fn face(&self, _disk: &AppendOnlyFile) -> NodeStatus {
+    fn status(&self, _disk: &AppendOnlyFile) -> NodeStatus {
         match self.is_master() {
             _ if self.stays_out => {
-                NodeStatus { word: Text::new("Not serving", "暂不可用"), mood: StatusKind::Waiting }
+                NodeStatus { word: Text::new("Not serving", "暂不可用"), kind: StatusKind::Waiting }
             }
-            true => NodeStatus { word: Text::new("Primary", "主库"), mood: StatusKind::Busy },
-            false => NodeStatus { word: Text::new("Replica", "从库"), mood: StatusKind::Idle },
+            true => NodeStatus { word: Text::new("Primary", "主库"), kind: StatusKind::Busy },
+            false => NodeStatus { word: Text::new("Replica", "从库"), kind: StatusKind::Idle },
         }
     }
 }

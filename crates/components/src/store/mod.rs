@@ -30,8 +30,7 @@ pub trait Row: Clone + Debug + Serialize + Send + Sync + 'static {
     /// The version column, starting at 1.
     fn version(&self) -> u32;
     /// The status of a database with this log.
-    #[doc(alias = "status")]
-    fn face(log: &Log<Self>) -> NodeStatus;
+    fn status(log: &Log<Self>) -> NodeStatus;
     /// Whether the cleanup job deletes this row.
     fn expires(&self) -> bool {
         false

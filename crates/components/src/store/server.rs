@@ -13,16 +13,13 @@ pub const PRUNE: &str = "prune";
 pub enum Message<R: Row> {
     /// A request.
     #[named_by(call)]
-    #[doc(alias = "Request")]
-    Ask { call: R::Call, query: Query<R> },
+    Request { call: R::Call, query: Query<R> },
     /// The response.
-    #[named_by(answer)]
-    #[doc(alias = "Response")]
-    Answer {
+    #[named_by(response)]
+    Response {
         call: R::Call,
         /// The response.
-        #[doc(alias = "response")]
-        answer: Response<R>,
+        response: Response<R>,
     },
     /// Subscribes to the commit log from a position.
     #[request("follow" = "subscribe", "订阅 binlog", "从指定位点开始订阅，之后提交的事务也会推送过来。")]
@@ -150,7 +147,7 @@ impl<M: Carries<Message<R>>, R: Row> Role for Server<M, R> {
             self.followers.insert(from, *position);
             self.notify_subscribers(turn);
         }
-        let Some(Message::Ask { call, query }) = message.carried() else { return };
+        let Some(Message::Request { call, query }) = message.carried() else { return };
         let response = match query {
             Query::Get(key) => self.tables.get(key).cloned().map_or(Response::Missing, Response::Found),
             Query::Scan => Response::Rows(self.tables.rows().cloned().collect()),
@@ -163,7 +160,7 @@ impl<M: Carries<Message<R>>, R: Row> Role for Server<M, R> {
         if self.is_ahead_of(turn.disk()) {
             turn.fsync();
         }
-        turn.send_connected(from, M::carrying(Message::Answer { call: call.clone(), answer: response }));
+        turn.send_connected(from, M::carrying(Message::Response { call: call.clone(), response }));
     }
 
     fn synced(&mut self, turn: &mut Turn<Self>) {
@@ -174,7 +171,7 @@ impl<M: Carries<Message<R>>, R: Row> Role for Server<M, R> {
         self.followers.remove(&peer);
     }
 
-    fn intervene(&mut self, key: &str, _arguments: &[u32], turn: &mut Turn<Self>) -> bool {
+    fn on_custom_fault(&mut self, key: &str, _arguments: &[u32], turn: &mut Turn<Self>) -> bool {
         let expired = self.tables.rows().filter(|row| row.expires());
         let writes: Vec<_> = expired.filter_map(R::key).map(Write::Delete).collect();
         if key != PRUNE || writes.is_empty() {
@@ -185,11 +182,11 @@ impl<M: Carries<Message<R>>, R: Row> Role for Server<M, R> {
         true
     }
 
-    fn face(&self, disk: &Log<R>) -> NodeStatus {
+    fn status(&self, disk: &Log<R>) -> NodeStatus {
         if self.is_ahead_of(disk) {
             NodeStatus::new("Committing", "提交中", StatusKind::Busy)
         } else {
-            R::face(disk)
+            R::status(disk)
         }
     }
 }

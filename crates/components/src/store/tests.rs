@@ -23,7 +23,7 @@ impl Row for Item {
         self.1
     }
 
-    fn face(_log: &Log<Item>) -> NodeStatus {
+    fn status(_log: &Log<Item>) -> NodeStatus {
         NodeStatus::new("idle", "空闲", StatusKind::Idle)
     }
 }

@@ -51,7 +51,7 @@ impl Key {
                 Explained::Not(Contradiction {
                     operation: position(*operation).unwrap_or_default(),
                     excluded_by: others.collect::<BTreeSet<_>>().into_iter().collect(),
-                    says: says.clone(),
+                    text: says.clone(),
                     possible: possible.clone(),
                 })
             }
@@ -73,7 +73,7 @@ impl Key {
             }
             let answered = operation.is_completed().then(|| step(operation.returned));
             let changes = !operation.action.is_read();
-            show::Operation { client: *client, called: step(operation.called), answered, changes, says, value }
+            show::Operation { client: *client, called: step(operation.called), answered, changes, text: says, value }
         };
         let line = |operation: &&Operation| {
             let Line { number, text } = history.line(operation.response);

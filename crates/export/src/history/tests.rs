@@ -65,7 +65,7 @@ fn a_contradiction_names_its_few_operations_and_what_was_possible() {
     ] {
         let opened = file(&text(operations)).unwrap();
         let found = contradiction(&opened).expect(operations);
-        assert_eq!((&*found.says.en, &*found.excluded_by), (says, few));
+        assert_eq!((&*found.text.en, &*found.excluded_by), (says, few));
         assert_eq!(found.possible.as_ref().unwrap().en, format!("could only be {possible}"));
     }
 }
@@ -118,7 +118,7 @@ fn a_failed_write_that_was_read_is_drawn_and_kept_in_the_link() {
         let key = &opened.keys[0];
         let found = contradiction(&opened).unwrap();
         assert_eq!((found.operation, &*found.excluded_by, key.lines[1].number), (2, &[1][..], 4));
-        assert_eq!(key.history.operations[1].says.en, "write 7 (:fail)");
+        assert_eq!(key.history.operations[1].text.en, "write 7 (:fail)");
     }
 }
 
@@ -157,7 +157,7 @@ fn gzip_is_decompressed_up_to_the_limit() {
 #[test]
 fn a_released_link_stays_readable() {
     let opened = linked("eJwrSk3PLC5JLVIw5TJUsMrMK8vPTlWwKi_KLElVMAcJ5WcjuEYIFUWpiSkKeZk5IDGQEjDflAsA7U8YQw").unwrap();
-    assert!(contradiction(&opened).unwrap().says.en.starts_with("p2 read 5 after p1 had written 7"));
+    assert!(contradiction(&opened).unwrap().text.en.starts_with("p2 read 5 after p1 had written 7"));
 }
 
 #[test]
@@ -165,7 +165,7 @@ fn a_new_process_reuses_a_free_lane() {
     let rounds = (1..=300).map(|round| format!("{round} write {round} ?, 0 read {round}"));
     let opened = file(&text(&rounds.collect::<Vec<_>>().join(", "))).unwrap();
     assert_eq!(opened.keys[0].clients, ["c1", "c2"]);
-    assert_eq!(opened.keys[0].history.operations[2].says.en, "p2: write 2");
+    assert_eq!(opened.keys[0].history.operations[2].text.en, "p2: write 2");
     assert!(matches!(&opened.keys[0].history.explained, Explained::InOrder(effects) if effects.len() == 600));
 }
 

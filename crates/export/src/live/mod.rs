@@ -72,7 +72,7 @@ impl<'a> Live<'a> {
 
     fn figure(&self, width: f64) -> Figure<'_> {
         let mut figure = Figure::of(self.run(), &self.pace, self.export.language, width);
-        figure.colour_scheme = self.export.inks;
+        figure.colour_scheme = self.export.colour_scheme;
         figure.title = &self.title;
         figure.address = &self.export.address;
         figure.footer = self.export.footer(width);
@@ -114,7 +114,7 @@ impl<'a> Live<'a> {
 
         let trace = &self.run().trace;
         let warmed_up = self.run().scenario.warmed_up();
-        let inputs = trace.struck.iter().flatten().map(|step| trace.steps[*step as usize].at);
+        let inputs = trace.injected.iter().flatten().map(|step| trace.steps[*step as usize].at);
         let first = inputs.filter(|at| *at >= warmed_up).min().filter(|_| self.export.link.play.is_none());
         first.map_or(0.0, |at| self.pace.position_of(at) - LEAD_MS).max(self.pace.position_of(warmed_up))
     }

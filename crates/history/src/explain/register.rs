@@ -19,7 +19,7 @@ pub(super) fn explain(case: &Case) -> Explanation {
     }
     let found = contradiction(&Register { case, work: Cell::new(0) });
     let conflicting = found.excluded_by.iter().map(|index| *index as usize);
-    Explanation { possible: found.possible, ..Explanation::new(found.says, conflicting) }
+    Explanation { possible: found.possible, ..Explanation::new(found.text, conflicting) }
 }
 
 fn failed_comparison(case: &Case) -> Option<Explanation> {

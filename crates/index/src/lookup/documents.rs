@@ -103,7 +103,7 @@ impl Documents {
     /// A scenario's document. Looking all of them up at once would make one step of the indexer long.
     fn locate(&mut self, scenario: usize, scenarios: &[Listed]) -> Option<usize> {
         for listed in scenarios.iter().take(scenario + 1).skip(self.of_scenario.len()) {
-            self.of_scenario.push(subject_of(listed.entry.id).and_then(|(_, subject)| self.position(subject)));
+            self.of_scenario.push(subject_of(listed.scenario_spec.id).and_then(|(_, subject)| self.position(subject)));
         }
         self.of_scenario[scenario]
     }

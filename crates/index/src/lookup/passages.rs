@@ -146,7 +146,7 @@ pub fn passages(catalogue: Catalogue, scenarios: Rc<[Listed]>) -> impl Iterator<
 
 /// A sandbox is indexed only by its ID and its protocol's name.
 pub fn is_sandbox(listed: &Listed) -> bool {
-    listed.entry.id.ends_with(ID_SUFFIX)
+    listed.scenario_spec.id.ends_with(ID_SUFFIX)
 }
 
 /// The thirty-second answer of a subject's chapter, if it has one.
@@ -183,12 +183,12 @@ impl Passages<'_> {
 
     /// The index of a scenario, or of a protocol's first one.
     fn index_of(&self, id: &str) -> Option<usize> {
-        let scenario = self.scenarios.iter().position(|listed| listed.entry.id == id);
+        let scenario = self.scenarios.iter().position(|listed| listed.scenario_spec.id == id);
         scenario.or_else(|| self.scenarios.iter().position(|listed| listed.protocol.id() == id))
     }
 
     fn add_scenario(&mut self, position: usize) {
-        let entry = self.scenarios[position].entry;
+        let entry = self.scenarios[position].scenario_spec;
         if !is_sandbox(&self.scenarios[position]) {
             self.add(Field::Question, entry.question.clone(), vec![(position, 10)]);
             self.add(Field::Answer, entry.answer.clone(), vec![(position, 6)]);
@@ -239,16 +239,17 @@ impl Passages<'_> {
             self.add(Field::NotModelled, text.clone(), vec![(first, INHERITED)]);
         }
         for property in protocol.properties() {
-            self.add(Field::Property, property.title.clone(), weighted(4, &|it| it.entry.about == property.id));
+            self.add(Field::Property, property.title.clone(), weighted(4, &|it| it.scenario_spec.about == property.id));
         }
-        for fault in protocol.interventions() {
+        for fault in protocol.custom_faults() {
             let has_key = |written: &&str| written.split([':', '.']).any(|part| part == fault.key);
-            let injects = |it: &Listed| it.entry.faults.iter().any(has_key);
+            let injects = |it: &Listed| it.scenario_spec.faults.iter().any(has_key);
             self.add(Field::Fault, explained(&fault.name, &fault.help), weighted(4, &injects));
         }
         for parameter in protocol.parameters() {
             let Parameter { key, name, help, source, kind } = parameter;
-            let value = |it: &Listed| it.entry.parameters.iter().find(|(set, _)| set == key).map(|(_, value)| *value);
+            let value =
+                |it: &Listed| it.scenario_spec.parameters.iter().find(|(set, _)| set == key).map(|(_, value)| *value);
             let en = sentences(&help.en, &source.en, ". ");
             let zh = sentences(&help.zh, &source.zh, "。");
             let text = say!("{name} ({key}): {en}", "{}（{key}）：{zh}", name.zh);

@@ -206,7 +206,8 @@ impl<'a> Ranker<'a> {
         let mut mentions = index.containing(&index.tokens(&word.keys)).into_iter();
         let is_mentioned = mentions.any(|passage| !matches!(self.field(passage), Field::NotModelled));
         let name = if word.keys == *keys || joined(word.text) == letters { typed.as_str() } else { word.text };
-        let indices = topic.scenarios.iter().filter_map(|id| index.scenarios.iter().position(|it| it.entry.id == *id));
+        let indices =
+            topic.scenarios.iter().filter_map(|id| index.scenarios.iter().position(|it| it.scenario_spec.id == *id));
         ((!is_mentioned).then(|| name.to_owned()), indices.map(|position| self.hit(position, Vec::new())).collect())
     }
 
@@ -345,7 +346,7 @@ impl<'a> Ranker<'a> {
 }
 
 fn has(hits: &[Hit], hit: &Hit) -> bool {
-    hits.iter().any(|other| other.listed.entry.id == hit.listed.entry.id)
+    hits.iter().any(|other| other.listed.scenario_spec.id == hit.listed.scenario_spec.id)
 }
 
 /// Appends the hits that are new, up to a length.

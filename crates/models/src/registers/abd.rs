@@ -154,7 +154,7 @@ impl Role for Replica {
         match *timer {}
     }
 
-    fn face(&self, _disk: &Diskless) -> NodeStatus {
+    fn status(&self, _disk: &Diskless) -> NodeStatus {
         status()
     }
 }

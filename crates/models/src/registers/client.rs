@@ -59,7 +59,7 @@ impl<I: Named> Role for Client<I> {
         match *timer {}
     }
 
-    fn face(&self, _disk: &Diskless) -> NodeStatus {
+    fn status(&self, _disk: &Diskless) -> NodeStatus {
         status()
     }
 }

@@ -91,7 +91,7 @@ impl Servers {
 
 /// These nodes are never drawn.
 fn status() -> NodeStatus {
-    NodeStatus { word: Text::new("running", "运行中"), mood: StatusKind::Idle }
+    NodeStatus { word: Text::new("running", "运行中"), kind: StatusKind::Idle }
 }
 
 /// The servers, the clients and their history.

@@ -168,7 +168,7 @@ impl Role for Server {
         match *timer {}
     }
 
-    fn face(&self, _disk: &Diskless) -> NodeStatus {
+    fn status(&self, _disk: &Diskless) -> NodeStatus {
         status()
     }
 }

@@ -60,7 +60,7 @@ pub fn paxos_as_protocol(clients: usize) -> StateSpace {
     let nodes = SERVERS.into_iter().map(server).chain((servers..).zip(CLIENTS).take(clients).map(client)).collect();
     let topology = Topology::of(nodes, delay, latency);
     let properties = vec![&LINEARIZABLE, &VALUE_CHOSEN];
-    StateSpace::new(topology, 0, properties, TimerRule::Patient, Budget::default()).keeping_ignored_messages()
+    StateSpace::new(topology, 0, properties, TimerRule::WhenIdle, Budget::default()).keeping_ignored_messages()
 }
 
 #[cfg(test)]

@@ -64,7 +64,7 @@ impl Role for SingleCopy {
         match *timer {}
     }
 
-    fn face(&self, _disk: &Diskless) -> NodeStatus {
+    fn status(&self, _disk: &Diskless) -> NodeStatus {
         status()
     }
 }

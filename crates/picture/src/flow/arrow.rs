@@ -49,7 +49,7 @@ impl Painter<'_> {
                     let wings = [HEAD_HALF_WIDTH, -HEAD_HALF_WIDTH].map(|aside| back(HEAD_LENGTH, aside));
                     head.outline(&[(tip.x, tip.y), wings[0], wings[1]]);
                 }
-                End::UnderWay => {}
+                End::InProgress => {}
             }
         }
         if let Some(due) = arrow.due {

@@ -18,8 +18,7 @@ pub struct Drawn {
     /// Marks of a higher layer lie over those of a lower one.
     pub layer: u32,
     /// Its paths, the later over the earlier.
-    #[doc(alias = "paths")]
-    pub pieces: Vec<MarkPath>,
+    pub paths: Vec<MarkPath>,
 }
 
 /// One path of a mark.
@@ -112,7 +111,7 @@ pub fn draw(flow: &FlowLayout, mark: &Mark, layer: u32, drawn: &mut Vec<Drawn>) 
                 path.circle(x, y, 6.0).to(x, y - 4.0).line(x, y).line(x + 3.0, y);
             }),
         ),
-        Shape::Intervention { node } => (
+        Shape::CustomFault { node } => (
             "intervention",
             glyph("hollow", node, &|path, x, y| {
                 path.outline(&[(x - 5.5, y - 5.0), (x + 5.5, y - 5.0), (x, y + 5.0)]);
@@ -128,7 +127,7 @@ pub fn draw(flow: &FlowLayout, mark: &Mark, layer: u32, drawn: &mut Vec<Drawn>) 
             let up: Vec<NodeId> = nodes.filter(|node| !flow.flow.is_down(flow.run, flow.axis, *node, along)).collect();
             ("gap", vec![painter.slashes(along, &up, "strokes")])
         }
-        Shape::Break { event } => {
+        Shape::Violation { event } => {
             let note = flow.run.story().note.as_ref();
             let class = if note.is_some_and(|note| note.is_violation) { "spot" } else { "spot unmet" };
             let node = note.map_or(flow.run.trace.event(event).node, |note| note.node);
@@ -141,7 +140,7 @@ pub fn draw(flow: &FlowLayout, mark: &Mark, layer: u32, drawn: &mut Vec<Drawn>) 
         }
     };
     if !paths.is_empty() {
-        drawn.push(Drawn { target: mark.target, class, layer, pieces: paths });
+        drawn.push(Drawn { target: mark.target, class, layer, paths });
     }
 }
 

@@ -87,7 +87,7 @@ impl FlowLayout<'_> {
                 Shape::Line { .. } | Shape::Gap { .. } | Shape::Repeat { .. } | Shape::Fold { .. } => 0,
                 Shape::Outage { .. } => 1,
                 Shape::Arrow(arrow) if matches!(arrow.tone, Tone::Decision(_)) => 3,
-                Shape::Break { .. } => 3,
+                Shape::Violation { .. } => 3,
                 _ => 2,
             };
             draw::draw(self, mark, layer, &mut drawn);

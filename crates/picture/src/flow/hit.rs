@@ -118,7 +118,7 @@ impl FlowLayout<'_> {
             | Shape::Down { node }
             | Shape::Restart { node }
             | Shape::Clock { node }
-            | Shape::Intervention { node }
+            | Shape::CustomFault { node }
             | Shape::Disconnected { node } => beside(*node, -5.0, 5.0, 5.0),
             Shape::Wall { after, .. } => {
                 let across = self.geometry.at_lane(f64::from(after.0) + 0.5);
@@ -127,7 +127,7 @@ impl FlowLayout<'_> {
             Shape::Fold { lanes: (low, high), .. } => {
                 self.geometry.area(from, to, self.geometry.lane(*low), self.geometry.lane(*high))
             }
-            Shape::Break { .. }
+            Shape::Violation { .. }
             | Shape::Line { .. }
             | Shape::Band { .. }
             | Shape::Outage { .. }
@@ -148,7 +148,7 @@ impl FlowLayout<'_> {
             }
             Target::Event { node, event } => self.on_lane(node, event),
             Target::Fault(fault) => {
-                let step = *trace.struck.get(usize::from(fault))?.first()?;
+                let step = *trace.injected.get(usize::from(fault))?.first()?;
                 self.on_lane(trace.steps[step as usize].node, trace.event_of(step))
             }
             Target::Stretch(index) => {
@@ -206,7 +206,7 @@ impl FlowLayout<'_> {
         let mut targets = vec![Target::Event { node: steps[0].node, event }];
         targets.extend(steps.iter().filter_map(|step| match step.kind {
             StepKind::Send(index) | StepKind::Deliver(index) | StepKind::Lose(index, _) => Some(Target::Message(index)),
-            StepKind::Strike(fault) | StepKind::Heal(fault) => Some(Target::Fault(fault)),
+            StepKind::Inject(fault) | StepKind::Heal(fault) => Some(Target::Fault(fault)),
             _ => None,
         }));
         targets

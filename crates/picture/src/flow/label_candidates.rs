@@ -211,7 +211,7 @@ impl Collector<'_> {
                 }
             }
             (
-                Shape::Restart { node } | Shape::Clock { node } | Shape::Intervention { node },
+                Shape::Restart { node } | Shape::Clock { node } | Shape::CustomFault { node },
                 Some(Target::Fault(fault)),
             ) => {
                 self.fault(fault, here(*node), Spot::Point);
@@ -262,7 +262,7 @@ impl Collector<'_> {
                 let at = ((mark.from + mark.to) / 2.0, geometry.across / 2.0);
                 self.add(event, at, Spot::Beside, &repeats(*period), ("label event", Priority::Fault));
             }
-            (Shape::Break { event }, target) => {
+            (Shape::Violation { event }, target) => {
                 let Some(note) = &story.note else { return };
                 let class = if note.is_violation { "note violation" } else { "note unmet" };
                 let (along, across) = here(note.node);
@@ -279,7 +279,7 @@ impl Collector<'_> {
     fn fault(&mut self, index: FaultIndex, at: (f64, f64), spot: Spot) {
         let run = self.flow.run;
         let Some(fault) = run.scenario.faults.get(usize::from(index)) else { return };
-        let Some(step) = run.trace.struck.get(usize::from(index)).and_then(|steps| steps.first()) else { return };
+        let Some(step) = run.trace.injected.get(usize::from(index)).and_then(|steps| steps.first()) else { return };
         let long = fault_label(run, fault);
         self.add(run.trace.event_of(*step), at, spot, &long, ("label fault", Priority::Fault));
         let short =

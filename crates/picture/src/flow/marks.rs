@@ -81,8 +81,7 @@ pub enum Shape {
     /// A clock jump or a change of clock rate.
     Clock { node: NodeId },
     /// A custom fault, such as a failover.
-    #[doc(alias = "CustomFault")]
-    Intervention { node: NodeId },
+    CustomFault { node: NodeId },
     /// The node learns that a connection is broken.
     Disconnected { node: NodeId },
     /// A partition or slow link in the gap after this lane, in both directions or one.
@@ -92,8 +91,7 @@ pub enum Shape {
     /// The collapsed periodic tail.
     Repeat { period: Span },
     /// The violation marker, at the event that causes a failure.
-    #[doc(alias = "Violation")]
-    Break { event: EventIndex },
+    Violation { event: EventIndex },
 }
 
 /// A side of a wall.
@@ -136,8 +134,7 @@ pub enum End {
     Delivered,
     Lost(Loss),
     /// Still in flight when the run ended.
-    #[doc(alias = "InProgress")]
-    UnderWay,
+    InProgress,
 }
 
 /// The kinds of mark that have a name in the legend.
@@ -168,8 +165,7 @@ pub enum MarkKind {
     ClockJump,
     ClockRate,
     /// The violation marker.
-    #[doc(alias = "Violation")]
-    Break,
+    Violation,
 }
 
 impl From<ConditionKind> for MarkKind {
@@ -209,6 +205,6 @@ pub fn fault_mark_kind(fault: &Fault) -> Option<MarkKind> {
         Fault::Partition { one_way: true, .. } => Some(MarkKind::OneWay),
         Fault::Partition { .. } => Some(MarkKind::Partition),
         Fault::Drop { .. } | Fault::Duplicate { .. } | Fault::Delay { .. } => None,
-        Fault::Intervention { .. } | Fault::First { .. } | Fault::Choose { .. } => None,
+        Fault::CustomFault { .. } | Fault::First { .. } | Fault::Choose { .. } => None,
     }
 }

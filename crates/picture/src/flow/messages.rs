@@ -58,7 +58,7 @@ impl Flow {
             let gone = axis.end().since(sent_at).as_micros() as f64;
             // An overdue message is drawn halfway.
             let fraction = if gone >= whole { 0.5 } else { gone / whole };
-            legs.push(Leg { at: self.length, lane: sender + (receiver - sender) * fraction, end: End::UnderWay });
+            legs.push(Leg { at: self.length, lane: sender + (receiver - sender) * fraction, end: End::InProgress });
         }
 
         let last = legs.iter().map(|leg| leg.at).fold(sent, f64::max);

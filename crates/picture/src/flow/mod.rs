@@ -197,7 +197,7 @@ impl Flow {
                 (what, cause) => {
                     // A crash has its own mark.
                     let fault = match cause {
-                        StepKind::Strike(fault) if *what == StretchKind::Paused => Some(Target::Fault(fault)),
+                        StepKind::Inject(fault) if *what == StretchKind::Paused => Some(Target::Fault(fault)),
                         _ => None,
                     };
                     (fault, Shape::Outage { node, opens: start >= from, closes: end <= to })
@@ -292,13 +292,13 @@ impl Flow {
                     add(at, Some(here), Shape::Timer { node });
                 }
                 StepKind::Disconnected(_) => add(at, Some(here), Shape::Disconnected { node }),
-                StepKind::Strike(fault) => {
+                StepKind::Inject(fault) => {
                     let shape = match run.scenario.faults.get(usize::from(fault)).and_then(fault_mark_kind) {
                         Some(MarkKind::Down | MarkKind::PowerLoss) => Shape::Down { node },
                         Some(MarkKind::Restart) => Shape::Restart { node },
                         Some(MarkKind::ClockJump | MarkKind::ClockRate) => Shape::Clock { node },
-                        Some(MarkKind::Reset) => Shape::Intervention { node },
-                        None if is_custom_fault(run, fault) => Shape::Intervention { node },
+                        Some(MarkKind::Reset) => Shape::CustomFault { node },
+                        None if is_custom_fault(run, fault) => Shape::CustomFault { node },
                         _ => continue,
                     };
                     add(at, Some(Target::Fault(fault)), shape);
@@ -312,7 +312,11 @@ impl Flow {
         }
         if let Some(note) = &story.note {
             let event = note.event;
-            add(axis.px(trace.event(event).at), Some(Target::Event { node: note.node, event }), Shape::Break { event });
+            add(
+                axis.px(trace.event(event).at),
+                Some(Target::Event { node: note.node, event }),
+                Shape::Violation { event },
+            );
         }
         marks
     }
@@ -332,7 +336,7 @@ fn has_visible_effect(run: &Run, axis: &Axis, event: EventIndex) -> bool {
 }
 
 fn is_custom_fault(run: &Run, fault: u16) -> bool {
-    matches!(run.scenario.faults.get(usize::from(fault)), Some(faultline_sim::fault::Fault::Intervention { .. }))
+    matches!(run.scenario.faults.get(usize::from(fault)), Some(faultline_sim::fault::Fault::CustomFault { .. }))
 }
 
 /// Where each kind of mark first appears in a run.
@@ -348,7 +352,7 @@ fn first_appearances(run: &Run) -> SortedMap<MarkKind, u32> {
             // Ignore timers that fire at time zero.
             StepKind::Fire(_) if trace.event(event as u32).at > Instant::START => see(MarkKind::Timer, event),
             StepKind::Disconnected(_) => see(MarkKind::Disconnected, event),
-            StepKind::Strike(fault) => {
+            StepKind::Inject(fault) => {
                 if let Some(kind) = run.scenario.faults.get(usize::from(fault)).and_then(fault_mark_kind) {
                     see(kind, event);
                 }
@@ -372,7 +376,7 @@ fn first_appearances(run: &Run) -> SortedMap<MarkKind, u32> {
         }
     }
     if broken_at(run).is_some() {
-        see(MarkKind::Break, 0);
+        see(MarkKind::Violation, 0);
     }
     first
 }

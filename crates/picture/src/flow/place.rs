@@ -209,10 +209,10 @@ impl Occupancy {
             | Shape::Down { node }
             | Shape::Restart { node }
             | Shape::Clock { node }
-            | Shape::Intervention { node } => {
+            | Shape::CustomFault { node } => {
                 self.add_area(flow, around(geometry.point(mark.from, geometry.lane(*node)), 5.0), OVER_MARK);
             }
-            Shape::Break { .. } => {
+            Shape::Violation { .. } => {
                 let lane = flow.run.story().note.as_ref().map_or(0.0, |note| geometry.lane(note.node));
                 self.add_area(flow, around(geometry.point(mark.from, lane), 7.0), COST_MAX);
             }

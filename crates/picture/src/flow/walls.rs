@@ -36,13 +36,13 @@ impl Wall {
 pub(super) fn walls(run: &Run, axis: &Axis) -> Vec<Wall> {
     let trace = &run.trace;
     let mut walls = Vec::new();
-    for (index, steps) in trace.struck.iter().enumerate() {
+    for (index, steps) in trace.injected.iter().enumerate() {
         let Some(fault) = run.scenario.faults.get(index) else { continue };
         let at = |wanted: fn(StepKind) -> bool| {
             let step = steps.iter().map(|step| trace.steps[*step as usize]).find(|step| wanted(step.kind));
             step.map(|step| axis.px(step.at))
         };
-        let Some(from) = at(|kind| matches!(kind, StepKind::Strike(_))) else { continue };
+        let Some(from) = at(|kind| matches!(kind, StepKind::Inject(_))) else { continue };
         let to = at(|kind| matches!(kind, StepKind::Heal(_))).unwrap_or(f64::INFINITY);
         let mut wall = |after: NodeId, one_way: Option<Side>, slow: bool| {
             walls.push(Wall { fault: index as FaultIndex, after, one_way, slow, from, to });

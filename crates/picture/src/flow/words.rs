@@ -36,7 +36,7 @@ impl MarkKind {
             MarkKind::SlowLink => Text::new("Slow link", "链路变慢"),
             MarkKind::ClockJump => Text::new("Clock jump", "时钟跳变"),
             MarkKind::ClockRate => Text::new("Clock drift", "时钟漂移"),
-            MarkKind::Break => Text::new("Violation", "违反"),
+            MarkKind::Violation => Text::new("Violation", "违反"),
         }
     }
 
@@ -90,7 +90,9 @@ impl MarkKind {
             MarkKind::SlowLink => Text::new("Dotted line: a slow link", "点线：链路变慢"),
             MarkKind::ClockJump => Text::new("Clock: the node's wall clock jumps", "时钟：系统时钟跳变"),
             MarkKind::ClockRate => Text::new("Clock: the node's clock runs fast or slow", "时钟：节点时钟偏快或偏慢"),
-            MarkKind::Break => Text::new("Red dot: the event that violates the property", "红点：导致性质被违反的事件"),
+            MarkKind::Violation => {
+                Text::new("Red dot: the event that violates the property", "红点：导致性质被违反的事件")
+            }
         }
     }
 }
@@ -117,7 +119,7 @@ pub(super) fn fault_label(run: &Run, fault: &Fault) -> Text {
             let by = by.short();
             say!("Slow link +{by}", "链路变慢 +{by}")
         }
-        Fault::Intervention { key, .. } => {
+        Fault::CustomFault { key, .. } => {
             let [en, zh] = [Language::English, Language::SimplifiedChinese]
                 .map(|language| custom_fault(run.scenario.protocol, key, language));
             Text { en: en.into(), zh: faultline_text::without_gloss(&zh).to_owned().into() }

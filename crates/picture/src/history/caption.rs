@@ -12,7 +12,7 @@ pub fn told(shown: &Shown) -> Text {
             "Linearizable so far: a valid total order of operations exists.",
             "目前满足线性一致性：所有操作存在合法的全序。",
         ),
-        Explained::Not(contradiction) => contradiction.says.clone(),
+        Explained::Not(contradiction) => contradiction.text.clone(),
         Explained::Undecided => {
             Text::new("Inconclusive: too many possible orderings to check.", "尚无结论：可能的顺序太多，无法穷举。")
         }

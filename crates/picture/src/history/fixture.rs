@@ -10,13 +10,13 @@ pub fn history(lines: &[&str], explained: Explained) -> History {
     let operation = |line: &&str| {
         let [client, what, value, called, answered] = line.split(' ').collect::<Vec<_>>()[..] else { panic!("{line}") };
         let changes = what == "w";
-        let says = if changes { say!("write {value}", "写 {value}") } else { say!("read {value}", "读到 {value}") };
+        let text = if changes { say!("write {value}", "写 {value}") } else { say!("read {value}", "读到 {value}") };
         Operation {
             client: NodeId(client.parse().unwrap()),
             called: called.parse().unwrap(),
             answered: answered.parse().ok(),
             changes,
-            says,
+            text,
             value: value.to_owned(),
         }
     };
@@ -73,7 +73,7 @@ pub fn broken() -> History {
         Explained::Not(Contradiction {
             operation: 4,
             excluded_by: vec![3],
-            says: Text::new("b2 read 9 after it had read 10.", "b2 已经读到 10，之后却读到旧值 9。"),
+            text: Text::new("b2 read 9 after it had read 10.", "b2 已经读到 10，之后却读到旧值 9。"),
             possible: Some(Text::new("could only be 8 or 10", "只可能是 8 或 10")),
         }),
     )
@@ -84,7 +84,7 @@ pub fn broken_at_once() -> History {
     let not = Contradiction {
         operation: 0,
         excluded_by: Vec::new(),
-        says: Text::new("a1 was told 7 when 0 was the most it could be.", "a1 得到 7，而当时最多只能是 0。"),
+        text: Text::new("a1 was told 7 when 0 was the most it could be.", "a1 得到 7，而当时最多只能是 0。"),
         possible: Some(Text::new("could only be 0", "只可能是 0")),
     };
     history(&["0 r 7 1 2", "1 r 0 3 4", "0 r 0 5 6"], Explained::Not(not))

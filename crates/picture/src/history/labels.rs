@@ -21,7 +21,7 @@ const APART: f64 = 6.0;
 /// their full text.
 pub(super) fn labels(shown: &Shown, bars: &[Bar], frame: &Frame) -> Vec<Label> {
     let operation = |bar: &Bar| &shown.history.operations[bar.operation as usize];
-    let says = |bar: &Bar| operation(bar).says.in_language(shown.language);
+    let says = |bar: &Bar| operation(bar).text.in_language(shown.language);
     let widest = bars.iter().map(|bar| frame.wide(says(bar))).fold(0.0, f64::max);
     // A client's invocations are at least two steps apart.
     let all_fit = widest + APART <= 2.0 * frame.step;

@@ -13,7 +13,7 @@ impl Picture {
     pub fn marks(&self) -> Vec<Group> {
         let bars = self.bars.iter().map(|bar| self.bar(bar));
         let effects = self.effects.as_ref().map(|_| self.order());
-        let marker = self.tear.as_ref().map(|marker| self.violation_marker(marker));
+        let marker = self.violation_marker.as_ref().map(|marker| self.violation_marker(marker));
         let bands = (!self.bands.is_empty()).then(|| self.faults());
         bands.into_iter().chain([self.lanes()]).chain(bars).chain(effects).chain(marker).chain([self.words()]).collect()
     }

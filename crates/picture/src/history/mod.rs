@@ -200,8 +200,7 @@ pub struct Picture {
     /// `None` without a linearization.
     pub effects: Option<Effects>,
     /// The violation marker.
-    #[doc(alias = "violation_marker")]
-    pub tear: Option<ViolationMarker>,
+    pub violation_marker: Option<ViolationMarker>,
     /// The label of the row of values.
     pub value: Option<&'static str>,
     /// The scroll target: the violation marker, or else the latest step.
@@ -222,7 +221,7 @@ impl Picture {
         Picture {
             width: frame.width,
             height: frame.values(clients.len()) + 12.0,
-            tear: violation_marker(shown, &bars, &frame),
+            violation_marker: violation_marker(shown, &bars, &frame),
             clients,
             bars,
             labels,

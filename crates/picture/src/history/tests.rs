@@ -29,7 +29,7 @@ fn each(mut look: impl FnMut(&str, &Picture)) {
 
 fn all_labels(picture: &Picture) -> Vec<&Label> {
     let held = picture.effects.iter().flat_map(|effects| &effects.held).filter_map(|held| held.value.as_ref());
-    let possible = picture.tear.iter().filter_map(|marker| marker.possible.as_ref());
+    let possible = picture.violation_marker.iter().filter_map(|marker| marker.possible.as_ref());
     picture.labels.iter().chain(held).chain(possible).collect()
 }
 
@@ -54,7 +54,7 @@ fn labels_avoid_bars_and_the_violation_marker() {
     each(|name, picture| {
         let frame = &picture.frame;
         for label in all_labels(picture) {
-            if let Some(marker) = &picture.tear {
+            if let Some(marker) = &picture.violation_marker {
                 let is_apart = label.x > marker.x
                     || label.x + label.width < marker.x
                     || label.y - frame.size.font_px >= marker.foot;
@@ -128,7 +128,7 @@ fn a_non_linearizable_history_has_a_violation_marker() {
     for width in WIDTHS {
         let history = fixture::broken();
         let picture = Picture::of(&shown(&history, Language::English), &Room::new(width, None, 4, history.steps()));
-        let marker = picture.tear.as_ref().expect("a violation marker");
+        let marker = picture.violation_marker.as_ref().expect("a violation marker");
         assert!(picture.effects.is_none() && marker.why.len() == 1);
         let strong: Vec<_> = picture.labels.iter().filter(|label| label.weight > Weight::Plain).collect();
         let said: Vec<_> = strong.iter().map(|label| (label.words.as_str(), label.weight)).collect();
@@ -162,12 +162,13 @@ fn a_window_draws_its_own_operations_and_stays_within_the_history() {
 
 #[test]
 fn a_window_opens_on_the_operations_that_contradict_each_other() {
-    let not = Contradiction { operation: 7_000, excluded_by: vec![6_980], says: Text::NONE, possible: None };
+    let not = Contradiction { operation: 7_000, excluded_by: vec![6_980], text: Text::NONE, possible: None };
     let history = History { explained: Explained::Not(not), ..fixture::long(10_000) };
     for width in WIDTHS {
         let window = Window::opening(&history, width);
-        let marker =
-            |window: Window| Picture::of(&shown(&history, Language::English), &window.room(&history, width)).tear;
+        let marker = |window: Window| {
+            Picture::of(&shown(&history, Language::English), &window.room(&history, width)).violation_marker
+        };
         assert_eq!(marker(window).expect("a violation marker").why.len(), 1);
         assert_eq!([marker(window.around(100)), marker(window.around(19_000))], [None, None]);
     }

@@ -105,8 +105,8 @@ impl<'a> Plot<'a> {
 
         let trace = &self.run.trace;
         let begun = self.start.max(self.run.scenario.warmed_up() + Span::micros(1));
-        for step in trace.struck.iter().flatten().map(|step| trace.steps[*step as usize]) {
-            if matches!(step.kind, StepKind::Strike(_)) && begun < step.at && step.at <= self.now {
+        for step in trace.injected.iter().flatten().map(|step| trace.steps[*step as usize]) {
+            if matches!(step.kind, StepKind::Inject(_)) && begun < step.at && step.at <= self.now {
                 marks.stroke((self.x(step.at), self.area.y), (self.x(step.at), self.y(0)));
             }
         }

@@ -60,7 +60,7 @@ impl Dial {
         let slot = source.layout.slots[node.index()];
         let state = source.scene.nodes.get(node.index())?;
         let is_waiting =
-            state.face.as_ref().is_some_and(|face| face.mood == StatusKind::Waiting) && source.load.is_none();
+            state.role_status.as_ref().is_some_and(|face| face.kind == StatusKind::Waiting) && source.load.is_none();
         let is_client = matches!(slot.shape, Shape::Client { .. });
         if slot.shape != Shape::Peer && state.status != Status::Paused && !(is_client && is_waiting) {
             return None;

@@ -58,10 +58,12 @@ impl Status {
 }
 
 fn is_news(source: &Source, node: NodeId, badge: &Badge) -> bool {
-    let Some(face) = source.scene.nodes.get(node.index()).and_then(|node| node.face.as_ref()) else { return false };
+    let Some(face) = source.scene.nodes.get(node.index()).and_then(|node| node.role_status.as_ref()) else {
+        return false;
+    };
     let has_band = source.scene.cards.get(node.index()).is_some_and(|card| card.band.is_some());
     let icon = source.system.icons[node.index()];
-    match face.mood {
+    match face.kind {
         _ if badge.class == "leader" => true,
         StatusKind::Busy => false,
         // Such as a server that is not registered. A store's rows say what it has.

@@ -29,7 +29,7 @@ fn joined(all: impl Iterator<Item = Text>, en: &str, zh: &str) -> Text {
 }
 
 fn leader(shown: &Shown, name: &dyn Fn(NodeId) -> Text) -> Text {
-    let Some(leader) = shown.logs.servers.iter().find(|server| server.place == ServerRole::Leads) else {
+    let Some(leader) = shown.logs.servers.iter().find(|server| server.role == ServerRole::Leads) else {
         return Text::new("There is no leader.", "当前没有 Leader。");
     };
     let name = name(leader.node);
@@ -40,7 +40,7 @@ fn leader(shown: &Shown, name: &dyn Fn(NodeId) -> Text) -> Text {
 
 fn quorum_summary(quorum: &Quorum, name: &dyn Fn(NodeId) -> Text) -> Text {
     let Text { en, zh } = joined(quorum.servers.iter().copied().map(name), ", ", "、");
-    let says = &quorum.says;
+    let says = &quorum.text;
     match quorum.on {
         QuorumOn::Epoch => say!("Votes: {says} ({en}).", "投票：{}（{zh}）。", says.zh),
         QuorumOn::Entry(entry) => {
@@ -81,7 +81,7 @@ fn server_summary(shown: &Shown, server: &ServerLog, name: &Text) -> Text {
         facts.push(say!("{applied} applied", "已应用 {applied} 条"));
     }
 
-    match server.place {
+    match server.role {
         ServerRole::Follows | ServerRole::Leads => {}
         ServerRole::Asks => facts.push(Text::new("candidate", "Candidate")),
         ServerRole::Learns => facts.push(Text::new("non-voting", "暂无投票权")),

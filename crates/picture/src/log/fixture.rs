@@ -53,7 +53,7 @@ impl Server {
         });
         ServerLog {
             node: NodeId(node as u8),
-            place: self.place,
+            role: self.place,
             epoch: Epoch::of(self.epoch),
             snapshot: self.snapshot,
             entries: entries.collect(),
@@ -67,9 +67,9 @@ impl Server {
 type Agreed = (QuorumOn, &'static [u8], bool, Text);
 
 fn logs(servers: &[Server], agreed: Vec<Agreed>) -> Logs {
-    let quorum = |(on, servers, decides, says): Agreed| {
+    let quorum = |(on, servers, decides, text): Agreed| {
         let servers = servers.iter().map(|node| NodeId(*node)).collect();
-        Quorum { on, servers, decides, says }
+        Quorum { on, servers, decides, text }
     };
     Logs {
         title: Text::new("Logs", "日志"),

@@ -32,7 +32,7 @@ impl Picture {
         for line in &self.combs {
             over.0.push(Mark::Group(quorum_line(line)));
         }
-        if let Some(marker) = &self.tear {
+        if let Some(marker) = &self.violation_marker {
             over.0.push(Mark::Group(self.violation_marker(marker)));
         }
         groups.push(over.group(groups.len() as u32, "over".to_owned()));
@@ -91,7 +91,7 @@ impl Picture {
             }
         });
         marks.path("news", |path| {
-            for x in &row.news {
+            for x in &row.change {
                 path.outline(&[(x - 5.0, top - 8.0), (x + 5.0, top - 8.0), (*x, top - 1.0)]);
             }
         });
@@ -162,7 +162,7 @@ impl Picture {
             EntryState::OnDisk => "disk",
             EntryState::Decided => "decided",
         };
-        let change = match bar.news {
+        let change = match bar.change {
             EntryChange::None => "",
             EntryChange::Came => " comes",
             EntryChange::Decided => " passes",

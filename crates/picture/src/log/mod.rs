@@ -147,8 +147,7 @@ pub struct Picture {
     pub indexes: Vec<Index>,
     pub combs: Vec<QuorumLine>,
     /// The violation marker for a lost committed entry.
-    #[doc(alias = "violation_marker")]
-    pub tear: Option<ViolationMarker>,
+    pub violation_marker: Option<ViolationMarker>,
     /// The position and text of the epoch column's heading.
     pub epochs: (f64, String),
     /// The name on each row.
@@ -184,7 +183,7 @@ impl Picture {
             rows: (0..servers).map(|row| Row::of(shown, row, &columns, &frame)).collect(),
             indexes: indexes(shown.logs, &columns, &frame),
             combs,
-            tear: marker,
+            violation_marker: marker,
             columns,
             epochs: (frame.epoch, shown.logs.epochs.in_language(shown.language).to_owned()),
             names,

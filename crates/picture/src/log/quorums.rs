@@ -106,7 +106,7 @@ impl Lines<'_> {
 
         let mut lines: Vec<(f64, String)> = Vec::new();
         for &(quorum, gap) in &self.quorums {
-            lines.push((place(gap), quorum.says.in_language(shown.language).to_owned()));
+            lines.push((place(gap), quorum.text.in_language(shown.language).to_owned()));
         }
         if let Some((lost, gap)) = self.violation_marker {
             let words = say!("entry {lost} is lost", "日志 {lost} 丢失");

@@ -17,8 +17,7 @@ pub struct Row {
     /// The lines under its applied entries: start, end and vertical offset.
     pub applied: Vec<(f64, f64, f64)>,
     /// The positions of its new entries.
-    #[doc(alias = "change")]
-    pub news: Vec<f64>,
+    pub change: Vec<f64>,
     /// The position and text of its last index, if that is in a folded range.
     pub end: Option<(f64, String)>,
     /// The remaining fraction of its lease.
@@ -35,8 +34,7 @@ pub struct Bar {
     pub width: f64,
     pub look: BarStyle,
     /// The change.
-    #[doc(alias = "change")]
-    pub news: EntryChange,
+    pub change: EntryChange,
     /// Whether it is at or after a lost entry.
     pub is_torn: bool,
     pub cells: Vec<Cell>,
@@ -135,7 +133,7 @@ fn bars(server: &ServerLog, logs: &Logs, before: Option<&ServerLog>, columns: &C
         let width = column.width * share;
 
         let joined = bars.last_mut().filter(|bar| {
-            let is_alike = bar.look == look && bar.news == changes && bar.is_torn == is_torn;
+            let is_alike = bar.look == look && bar.change == changes && bar.is_torn == is_torn;
             is_alike && (bar.x + bar.width - x).abs() < 0.1
         });
         let words = cell_words(server, column, joined.is_none());
@@ -145,7 +143,7 @@ fn bars(server: &ServerLog, logs: &Logs, before: Option<&ServerLog>, columns: &C
                 bar.width += width;
                 bar.cells.push(cell);
             }
-            None => bars.push(Bar { first: column.first, x, width, look, news: changes, is_torn, cells: vec![cell] }),
+            None => bars.push(Bar { first: column.first, x, width, look, change: changes, is_torn, cells: vec![cell] }),
         }
     }
     bars
@@ -158,13 +156,13 @@ impl Row {
         let bars = bars(server, shown.logs, before, columns, frame.log);
         let right = bars.last().map_or(frame.log, |bar| bar.x + bar.width);
         let ends_in = columns.all.iter().find(|column| (column.first..=column.last()).contains(&last(server)));
-        let new_cells = bars.iter().filter(|bar| bar.news == EntryChange::Came).flat_map(|bar| &bar.cells);
+        let new_cells = bars.iter().filter(|bar| bar.change == EntryChange::Came).flat_map(|bar| &bar.cells);
         Row {
             name: (shown.name)(server.node),
-            place: server.place,
+            place: server.role,
             epoch: (EntryColour::Epoch(server.epoch.number), server.epoch.name.clone()),
             applied: applied(server, shown.logs, columns, frame, right),
-            news: new_cells.map(|cell| cell.x + cell.width / 2.0).collect(),
+            change: new_cells.map(|cell| cell.x + cell.width / 2.0).collect(),
             end: ends_in.filter(|column| column.is_folded()).map(|_| (right + 4.0, grouped(last(server).into()))),
             lease: server.lease.map(|lease| left(lease.ends, lease.length.as_micros(), shown.now)),
             top: frame.top(row),

@@ -53,8 +53,11 @@ fn columns_fit_their_room_and_follow_each_other() {
 #[test]
 fn quorum_lines_cover_no_entry() {
     each(|name, _, picture| {
-        let lines =
-            picture.combs.iter().map(|quorum_line| quorum_line.x).chain(picture.tear.iter().map(|marker| marker.x));
+        let lines = picture
+            .combs
+            .iter()
+            .map(|quorum_line| quorum_line.x)
+            .chain(picture.violation_marker.iter().map(|marker| marker.x));
         for x in lines {
             for bar in picture.rows.iter().flat_map(|row| &row.bars) {
                 assert!(x + 5.0 <= bar.x + 2.0 || x - 5.0 >= bar.x + bar.width - 3.0, "{name}: {x} covers {bar:?}");
@@ -68,7 +71,7 @@ fn quorum_lines_cross_no_label() {
     each(|name, _, picture| {
         let combs = picture.combs.iter().map(|quorum_line| (quorum_line.x, &quorum_line.handle));
         let lines: Vec<(f64, &Handle)> =
-            combs.chain(picture.tear.iter().map(|marker| (marker.x, &marker.handle))).collect();
+            combs.chain(picture.violation_marker.iter().map(|marker| (marker.x, &marker.handle))).collect();
         for (index, (x, handle)) in lines.iter().enumerate() {
             let (from, to) = reach(handle);
             assert!(from >= 0.0 && to <= picture.width, "{name}: {handle:?}");
@@ -140,14 +143,14 @@ fn figure_8_shows_a_majority_that_does_not_commit() {
     let picture = picture(&fixture::eight(), 440.0);
     let void = picture.combs.iter().find(|quorum_line| !quorum_line.decides).expect("a comb that decides nothing");
     assert_eq!((void.teeth.len(), void.handle.words.as_str()), (3, "on 3 of 5, older term"));
-    let change: Vec<usize> = picture.rows.iter().map(|row| row.news.len()).collect();
+    let change: Vec<usize> = picture.rows.iter().map(|row| row.change.len()).collect();
     assert_eq!(change, [1, 0, 1, 0, 0]);
 }
 
 #[test]
 fn a_lost_entry_displaces_what_comes_after_it() {
     let picture = picture(&fixture::eight_broken(), 440.0);
-    let marker = picture.tear.as_ref().expect("a violation marker");
+    let marker = picture.violation_marker.as_ref().expect("a violation marker");
     for bar in picture.rows.iter().flat_map(|row| &row.bars) {
         assert_eq!(bar.is_torn, bar.x > marker.x, "{bar:?}");
     }
@@ -164,7 +167,7 @@ fn newly_committed_entries_are_animated() {
     }
     let shown = Shown { before: Some(&before), ..shown(&logs, Language::English) };
     let picture = Picture::of(&shown, &Room::new(440.0, None, 5, 0));
-    let change: Vec<EntryChange> = picture.rows[0].bars.iter().map(|bar| bar.news).collect();
+    let change: Vec<EntryChange> = picture.rows[0].bars.iter().map(|bar| bar.change).collect();
     assert_eq!(change, [EntryChange::None, EntryChange::Decided, EntryChange::Decided]);
 }
 

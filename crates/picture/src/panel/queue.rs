@@ -146,13 +146,13 @@ fn is_down(scene: &Scene, node: NodeId) -> bool {
 }
 
 fn is_waiting(scene: &Scene, node: NodeId) -> bool {
-    let status = scene.nodes.get(node.index()).and_then(|node| node.face.as_ref());
-    status.is_some_and(|status| status.mood == StatusKind::Waiting)
+    let status = scene.nodes.get(node.index()).and_then(|node| node.role_status.as_ref());
+    status.is_some_and(|status| status.kind == StatusKind::Waiting)
 }
 
 fn tiles(canvas: &Canvas, queue: &Queue, scene: &Scene) -> Vec<Tile> {
     let mut tiles = Vec::new();
-    for stale_holder in &queue.believers {
+    for stale_holder in &queue.stale_holders {
         let state = [Text::new("thinks it holds the lock", "误以为持有锁"), Text::new("stale", "已失效")];
         tiles.push(Tile {
             tag: token(stale_holder.fencing_token),

@@ -9,8 +9,8 @@ use faultline_text::{Text, say};
 pub(super) const HEIGHT_PX: f64 = 28.0;
 
 pub(super) fn draw(canvas: &mut Canvas, area: Area, sum: &ConservedSum) {
-    let ConservedSum { name: Text { en, zh }, expected, now, under_way, parts } = sum;
-    let (class, verdict) = match (now == expected, under_way) {
+    let ConservedSum { name: Text { en, zh }, expected, now, in_progress, parts } = sum;
+    let (class, verdict) = match (now == expected, in_progress) {
         (true, _) => ("idle", Text::new("conserved", "守恒")),
         (false, true) => ("waiting", say!("in progress, expected {expected}", "进行中，应为 {expected}")),
         (false, false) => ("wrong", say!("expected {expected}", "应为 {expected}")),

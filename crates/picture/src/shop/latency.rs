@@ -82,7 +82,7 @@ pub fn draw(findings: &Findings, room: Room, top: f64) -> Group {
     let width = room.width;
     let base = top + CAPTION + tallest(room);
     let mut strip = Strip { room, base, marks: Marks::default() };
-    let seconds = findings.design.assumptions.patience;
+    let seconds = findings.design.assumptions.timeout;
     let caption = if room.is_wide() {
         Text::new(
             "Response times in a 10 s window: one bar per sampled request",
@@ -101,7 +101,7 @@ pub fn draw(findings: &Findings, room: Room, top: f64) -> Group {
     });
     if let Some(outcome) = &findings.outcome {
         strip.bars(outcome, Span::seconds(seconds.into()), marker_x);
-        if let Some(now) = outcome.under_way {
+        if let Some(now) = outcome.in_progress {
             strip.vertical_line("writing", strip.x(now.as_micros()));
         }
     }

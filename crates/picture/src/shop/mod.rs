@@ -41,9 +41,9 @@ impl Picture {
 
 /// The picture's alternative text.
 pub fn told(findings: &Findings, language: Language) -> String {
-    let tiers = findings.outcome.iter().flat_map(|outcome| &outcome.parts);
+    let tiers = findings.outcome.iter().flat_map(|outcome| &outcome.tiers);
     let tiers = tiers.map(|usage| {
-        let name = usage.part.name();
+        let name = usage.tier.name();
         let warning = usage.saturation().warning();
         let text = format!("{} {}% {}", name.in_language(language), usage.percent(), warning.in_language(language));
         text.trim_end().to_owned()

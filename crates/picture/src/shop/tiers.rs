@@ -123,7 +123,7 @@ impl Drawing<'_> {
 
     /// The share of all requests of this type whose route matches.
     fn share(&self, kind: Kind, matches_route: impl Fn(&[TierKind]) -> bool) -> f64 {
-        let route = |request| self.layout.route(request).iter().map(|visit| visit.part).collect::<Vec<_>>();
+        let route = |request| self.layout.route(request).iter().map(|visit| visit.tier).collect::<Vec<_>>();
         let own = Request::ALL.into_iter().filter(|request| request.kind() == kind && matches_route(&route(*request)));
         own.map(|request| self.layout.share(request)).sum()
     }
@@ -133,7 +133,7 @@ impl Drawing<'_> {
         let lane = self.sizes.lane;
         let page_x = (pages.0 + pages.1) / 2.0;
         let search_x = (searches.0 + searches.1 - self.stock_lane()) / 2.0;
-        let route = |request| self.layout.route(request).into_iter().map(|visit| self.place(visit.part));
+        let route = |request| self.layout.route(request).into_iter().map(|visit| self.place(visit.tier));
         let below = |request, x: f64| {
             route(request).filter(|placed| (placed.left..placed.right).contains(&x)).collect::<Vec<_>>()
         };

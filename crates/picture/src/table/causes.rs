@@ -40,12 +40,12 @@ impl Causes {
                 let step = *self.origins.get(local as usize)?;
                 if step == StepIndex::MAX { None } else { Some(Cause::Event(trace.event_of(step))) }
             }
-            StepKind::Strike(fault) | StepKind::Heal(fault) => Some(Cause::Fault(fault)),
+            StepKind::Inject(fault) | StepKind::Heal(fault) => Some(Cause::Fault(fault)),
             StepKind::Start => {
                 // A restart is the event just before, at the same node.
                 let before = event.checked_sub(1)?;
                 match (trace.event(before), trace.event(event)) {
-                    (Step { at, node, kind: StepKind::Strike(fault) }, now) if (at, node) == (now.at, now.node) => {
+                    (Step { at, node, kind: StepKind::Inject(fault) }, now) if (at, node) == (now.at, now.node) => {
                         Some(Cause::Fault(fault))
                     }
                     _ => None,

@@ -26,7 +26,7 @@ fn state_space(variant: &str) -> StateSpace {
         values.set("majority", Value::Choice("on"));
         (program.topology(&values), vec![&program.properties()[0]])
     };
-    StateSpace::new(topology, 1, properties, TimerRule::Patient, Budget::default())
+    StateSpace::new(topology, 1, properties, TimerRule::WhenIdle, Budget::default())
 }
 
 /// Returns the number of transitions.

@@ -106,7 +106,7 @@ impl Role for Acceptor {
         turn.send(from, reply);
     }
 
-    fn face(&self, _: &Fields) -> NodeStatus {
+    fn status(&self, _: &Fields) -> NodeStatus {
         UP
     }
 }
@@ -184,7 +184,7 @@ impl Role for Proposer {
         self.next_round(turn);
     }
 
-    fn face(&self, _: &Fields) -> NodeStatus {
+    fn status(&self, _: &Fields) -> NodeStatus {
         UP
     }
 }

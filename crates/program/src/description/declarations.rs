@@ -24,7 +24,7 @@ impl Description {
     pub(crate) fn describe_property(&self, property: &mut Property) {
         let Some(text) = find(self.properties, property.id) else { return };
         let VerdictTexts { so_far, broken, held } = &text.says;
-        property.says = VerdictTexts { so_far: so_far.clone(), broken: broken.clone(), held: held.clone() };
+        property.text = VerdictTexts { so_far: so_far.clone(), broken: broken.clone(), held: held.clone() };
         property.title = text.title.clone();
         property.source = text.source;
     }

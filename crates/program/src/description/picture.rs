@@ -53,7 +53,7 @@ impl Presentation {
         let mut renderer = self.renderer(system, &snapshot);
         renderer.inspector.bind_nodes(&[Some(node.me)]);
         let declared = self.description.node(system, node.me).and_then(|view| renderer.first(view.status));
-        NodeStatus { word: declared.map_or(Text::new("Up", "运行中"), |(word, ..)| word), mood: StatusKind::Idle }
+        NodeStatus { word: declared.map_or(Text::new("Up", "运行中"), |(word, ..)| word), kind: StatusKind::Idle }
     }
 
     pub fn label(&self, nodes: &[&ProgramNode], message: &Message, renamed: Renamed) -> Option<MessageLabel> {

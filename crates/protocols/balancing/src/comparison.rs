@@ -19,7 +19,7 @@ pub static BALANCING: Comparison = Comparison {
         "For stateless providers, use least active or power of two choices: both avoid a slow provider. For key affinity, use consistent hashing with bounded loads.",
         "提供者无状态时，用最少活跃或随机二选一，可以避开慢节点。同一个键要固定发往同一个提供者时，用有界负载的一致性哈希。",
     ),
-    ways: &[
+    strategies: &[
         strategy(Text::new("Round robin", "轮询"), &["algorithm=round-robin"]),
         strategy(Text::new("Random", "随机"), &["algorithm=random"]),
         strategy(Text::new("Power of two choices", "随机二选一（P2C）"), &["algorithm=two-choices"]),
@@ -76,7 +76,7 @@ pub static HASHING: Comparison = Comparison {
         "Use ketama, Maglev or rendezvous if any provider can join or leave, jump hash if providers are added or removed only at the end, and modulo if the provider count is fixed.",
         "任意提供者都可能上下线时，用 ketama、Maglev 或 rendezvous；只在列表末尾增删时，用跳跃哈希；数量固定时，用取模。",
     ),
-    ways: &[
+    strategies: &[
         strategy(Text::new("Modulo", "取模"), &["algorithm=modulo"]),
         strategy(Text::new("IP hash (nginx)", "ip_hash（nginx）"), &["algorithm=ip-hash"]),
         strategy(

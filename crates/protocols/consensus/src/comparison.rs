@@ -20,7 +20,7 @@ pub static CONSENSUS: Comparison = Comparison {
         "In Raft, enable both PreVote and CheckQuorum, so that a partial partition doesn't cause repeated elections.",
         "使用 Raft 时，应同时开启 PreVote 和 CheckQuorum，避免部分网络分区引起反复选举。",
     ),
-    ways: &[
+    strategies: &[
         replicated_log(Text::new("Raft, all extensions", "Raft，开启全部扩展"), "raft", &["commands=20"]),
         replicated_log(
             Text::new("Basic Raft", "基础 Raft"),
@@ -127,7 +127,7 @@ mod tests {
     /// One measure for each protocol, under one load of one trial.
     fn costs(trial: usize, load: usize, id: &str) -> Vec<Option<u64>> {
         let runs = CONSENSUS
-            .ways
+            .strategies
             .iter()
             .map(|strategy| Run::of(scenario(&strategy.under(&CONSENSUS.trials[trial].loads[load]))));
         runs.map(|run| run.measures().into_iter().find(|measure| measure.id == id).expect("a measure").value).collect()

@@ -21,7 +21,7 @@ pub static LEADERS: Comparison = Comparison {
         "With any of these, two nodes can both believe that they are the leader (split brain). In Raft and Paxos the old leader can't commit anything, because a majority rejects it. With a lock, the protected resource must reject the old holder: use fencing tokens.",
         "任何方案都可能出现两个节点同时自认为是 Leader（脑裂）。在 Raft 和 Paxos 中，旧 Leader 得不到多数派确认，无法提交；使用锁时，只能由资源方通过 fencing token 拒绝旧 Leader。",
     ),
-    ways: &[
+    strategies: &[
         strategy(Text::new("Raft with CheckQuorum", "Raft，开启 CheckQuorum"), "raft", &[], SERVER_FAULTS),
         strategy(
             Text::new("Raft without CheckQuorum", "Raft，关闭 CheckQuorum"),

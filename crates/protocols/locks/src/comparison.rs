@@ -21,7 +21,7 @@ pub static LOCKS: Comparison = Comparison {
         "Use Redis if the lock is only there to avoid duplicate work, and Redisson if contention is high. Use ZooKeeper if you need a fair lock. If the lock protects data, add fencing tokens in either case.",
         "如果只为避免重复执行，用 Redis，竞争激烈时用 Redisson；如果需要公平锁，用 ZooKeeper。要保证数据正确，两者都必须配合 fencing token。",
     ),
-    ways: &[
+    strategies: &[
         ComparedStrategy::of(Text::same("memcached add"), "memcached-lock", &["turns=1"]),
         ComparedStrategy::of(Text::same("Redis SET NX PX"), "redis-lock", &["turns=1"]),
         ComparedStrategy::of(
@@ -91,7 +91,7 @@ mod tests {
     /// With different timeouts, the table would compare the settings rather than the locks.
     #[test]
     fn all_locks_use_the_same_expiry_time() {
-        for lock in LOCKS.ways {
+        for lock in LOCKS.strategies {
             let protocol = crate::PROTOCOLS.iter().find(|protocol| protocol.id() == lock.protocol).expect("a protocol");
             let key = if lock.protocol == "zookeeper-lock" { "session" } else { "lease" };
             let set = lock.parameters.iter().find_map(|parameter| parameter.strip_prefix(key)?.strip_prefix('='));

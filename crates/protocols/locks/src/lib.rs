@@ -50,7 +50,7 @@ mod tests {
                 _ => None,
             });
             let shown = run.story().bands.iter().find(|span| span.band.kind == BandKind::Wrong);
-            assert_eq!(shown.map(|span| span.event), violated, "{}", listed.entry.id);
+            assert_eq!(shown.map(|span| span.event), violated, "{}", listed.scenario_spec.id);
         }
     }
 

@@ -30,7 +30,7 @@ pub static CAP: Comparison = Comparison {
         "If stale reads are unacceptable, choose CP: use quorums, and accept that the minority side is unavailable. If downtime is unacceptable, choose AP: serve requests on both sides and keep siblings, which the application must merge.",
         "不能容忍旧值就选 CP：读写都需多数派确认，代价是少数派一侧不可用。不能容忍停服就选 AP：两侧都继续服务并保留并发版本，代价是应用要合并冲突。",
     ),
-    ways: &[
+    strategies: &[
         register(Text::new("Single replica on Server 2", "单副本（服务器 2）"), &["way=one-copy"]),
         register(Text::new("Leader on Server 2, follower reads", "Leader 在服务器 2，Follower 可读"), &["way=leader"]),
         register(Text::new("Quorum, no write-back", "多数派，读时不回写"), &["way=majority"]),
@@ -90,7 +90,7 @@ pub static STORES: Comparison = Comparison {
         "A store that accepts writes on the minority side can lose them later. To prevent this, have a second server acknowledge each write, and fence the old leader before promoting a new one.",
         "如果少数派一侧仍接受写入，事后就可能丢数据。要避免丢失，每次写入都必须由第二台服务器确认，并且先隔离旧主，再提升新主。",
     ),
-    ways: &[
+    strategies: &[
         store(
             Text::new("Primary/replica, async", "主从，异步复制"),
             "leader-follower",

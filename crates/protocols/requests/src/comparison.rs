@@ -21,7 +21,7 @@ pub static IDEMPOTENCY: Comparison = Comparison {
         "Commit the idempotency record in the same transaction as the charge: it is safe and costs no extra round trip. For long-running work, claim the key and fence the charge. For an external charge, pass an idempotency key downstream. Setting a Redis key isn't atomic with the charge, so combine it with one of these safeguards.",
         "把幂等记录和扣款放进同一个事务：既可靠，又没有额外的往返。处理耗时较长时先占位，扣款时校验持有者。由外部系统扣款时，把幂等键传给下游。写 Redis 和扣款不在同一个事务里，所以使用 Redis 时仍要用以上做法之一兜底。",
     ),
-    ways: &[
+    strategies: &[
         payment(Text::new("In-memory map", "单机内存 Map"), &["way=memory"], FIRST_COMMIT),
         payment(Text::new("Check, then charge", "先查再扣"), &["way=look-first"], FIRST_COMMIT),
         payment(Text::new("Charge, then insert", "先扣款，后插记录"), &["way=charge-first"], FIRST_COMMIT),
@@ -116,7 +116,7 @@ pub static ORDERING: Comparison = Comparison {
         "Use both a durable log (to tolerate crashes) and a sequence check in the database (to tolerate pauses). Make sure producer retries preserve order too, or an out-of-order step can block its partition. If only the final state matters, version checks let all threads run in parallel.",
         "建议同时采用两项措施：消息持久化，防止宕机时丢失；数据库校验序号，防止停顿时乱序。生产者重试也要保序，否则提前到达的步骤可能阻塞分区。只关心最终状态时，可以改用版本号校验，所有线程都能并行。",
     ),
-    ways: &[
+    strategies: &[
         steps(Text::new("Any instance", "任意实例"), &["way=any"]),
         steps(Text::new("Hash + in-memory queues", "哈希 + 内存队列"), &["way=hash-queue"]),
         steps(Text::new("Kafka partitions", "Kafka 分区"), &["way=partitions"]),

@@ -19,7 +19,7 @@ pub static SESSIONS: Comparison = Comparison {
         "Use sticky sessions if forced logouts are acceptable. If sessions must survive a crash, use Spring Session with Redis, or keep a backup on a second server. Use a JWT if the session rarely changes.",
         "如果能接受重新登录，就用粘性会话；如果登录态不能丢，就用 Spring Session 存到 Redis，或在另一台服务器上保留备份；如果会话很少修改，可以用 JWT。",
     ),
-    ways: &[
+    strategies: &[
         strategy(Text::new("Sticky sessions (cookie)", "Cookie 粘性会话"), &["keeping=memory", "routing=cookie"]),
         strategy(
             Text::new("Sticky sessions (ip_hash)", "IP 粘性会话（ip_hash）"),

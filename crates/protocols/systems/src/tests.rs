@@ -9,9 +9,13 @@ pub fn check_description(program: &'static [&dyn Protocol], description: &Descri
     assert_eq!(description.incident.is_some(), program[0].family() == Family::Incidents);
     for (listed, run) in runs(Catalogue(program)) {
         let mismatches = description.mismatches(&run.topology, &run.trace);
-        assert!(mismatches.is_empty(), "{}: missing or unknown in program.toml: {mismatches:?}", listed.entry.id);
+        assert!(
+            mismatches.is_empty(),
+            "{}: missing or unknown in program.toml: {mismatches:?}",
+            listed.scenario_spec.id
+        );
         // This evaluates every card and label.
-        assert!(!run.story().bands.is_empty(), "{} has no band", listed.entry.id);
+        assert!(!run.story().bands.is_empty(), "{} has no band", listed.scenario_spec.id);
     }
 }
 
@@ -20,7 +24,7 @@ pub fn check_copies(program: &'static [&dyn Protocol]) {
     for (listed, run) in runs(Catalogue(program)) {
         let copied = copy(&run.scenario).expect("a program");
         assert_eq!(copied.protocol.family(), Family::Own);
-        assert_eq!(outcome(&Run::of(copied)), outcome(run), "{}", listed.entry.id);
+        assert_eq!(outcome(&Run::of(copied)), outcome(run), "{}", listed.scenario_spec.id);
     }
 }
 
@@ -30,8 +34,8 @@ fn an_incident_needs_a_fault_and_its_switch_fixes_it() {
         let Some(incident) = protocol.source().and_then(|source| source.incident()) else { continue };
         let entries: Vec<_> = Catalogue(std::slice::from_ref(protocol)).scenarios().collect();
         let [outage, fixed] = entries[..] else { panic!("{} needs two scenarios", protocol.id()) };
-        let id = outage.entry.id;
-        let about = outage.entry.about;
+        let id = outage.scenario_spec.id;
+        let about = outage.scenario_spec.about;
         let mut scenario = outage.scenario();
         assert_eq!(
             [outage, fixed].map(|it| it.expected(about)),

@@ -25,7 +25,7 @@ pub static TRANSACTIONS: Comparison = Comparison {
          需要先预留资源：TCC。每一步都能补偿：Saga。上游决定、下游跟随：\
          本地消息表或 RocketMQ 事务消息。接收方能主动查询结果：最大努力通知。",
     ),
-    ways: &[
+    strategies: &[
         strategy(Text::new("2PC", "2PC（两阶段提交）"), "2pc", &[&["crash=c@after:p3:yes.1", "restart=c@60s"]]),
         strategy(Text::new("3PC", "3PC（三阶段提交）"), "3pc", &[&["crash=c@after:pre-commit.1:p1", "restart=c@60s"]]),
         ComparedStrategy {

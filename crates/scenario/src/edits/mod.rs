@@ -141,7 +141,7 @@ fn carried(run: &Run, index: usize, map: NodeMap) -> Option<Fault> {
 fn reanchored(run: &Run, index: usize, map: NodeMap) -> Option<Fault> {
     let mut fault = run.scenario.faults.get(index)?.clone();
     let node = fault.node()?;
-    let earlier = &run.trace.steps[..*run.trace.struck.get(index)?.first()? as usize];
+    let earlier = &run.trace.steps[..*run.trace.injected.get(index)?.first()? as usize];
 
     for step in earlier.iter().rev() {
         if step.node != node || !matches!(step.kind, StepKind::Deliver(_)) {

@@ -50,7 +50,7 @@ impl<'a> Edit<'a> {
 
         // Another mistake or another fault may hide a failure, but does not fix it.
         let adds_harm =
-            self.added.iter().any(|fault| !fault.is_recovery() && !matches!(fault, Fault::Intervention { .. }));
+            self.added.iter().any(|fault| !fault.is_recovery() && !matches!(fault, Fault::CustomFault { .. }));
         if self.adds_mistake() || adds_harm { Impact::TradeOff } else { Impact::Better }
     }
 

@@ -103,7 +103,7 @@ impl Edit<'_> {
         let mut rest = Unnamed { settings: self.settings.iter().collect(), added: self.added.clone(), removed };
 
         let mut names = Vec::new();
-        for suggestion in self.before.scenario.origin.iter().flat_map(|origin| origin.entry.suggestions) {
+        for suggestion in self.before.scenario.origin.iter().flat_map(|origin| origin.scenario_spec.suggestions) {
             if self.account_for(&suggestion.change, &mut rest) {
                 names.push(suggestion.name.clone());
             }

@@ -133,7 +133,7 @@ impl Run {
             trace: self.trace.clone(),
             ending: self.ending,
             verdicts: self.verdicts.clone(),
-            beats: self.beats.clone(),
+            key_events: self.key_events.clone(),
             digest: self.digest,
             snapshots: self.snapshots.clone(),
             precomputed: self.precomputed.clone(),

@@ -17,7 +17,7 @@ const SEPARATOR: &str = ";";
 pub fn write(scenario: &Scenario, spec: Option<&'static ScenarioSpec>) -> String {
     let has_same_headline =
         |spec: &&ScenarioSpec| scenario.about.as_ref().is_some_and(|about| about.property == spec.about);
-    let mut link = Link { entry: spec.filter(has_same_headline), ..Link::of(scenario.clone()) };
+    let mut link = Link { scenario_spec: spec.filter(has_same_headline), ..Link::of(scenario.clone()) };
     // The outer link's edits are those of the pair.
     link.scenario.values.set_figure_edits(None);
 
@@ -34,7 +34,7 @@ pub fn read(value: InputSlice, catalogue: Catalogue) -> Read<Scenario> {
         let what = Text::new("“beside” cannot be nested", "beside 不能嵌套");
         return Err(value.bad(what, Text::new("Remove the inner “beside”", "请删除内层的 beside")));
     }
-    Link::read(&text, catalogue).map(|link| link.scenario).map_err(|bad| value.bad(bad.what, bad.mend))
+    Link::read(&text, catalogue).map(|link| link.scenario).map_err(|bad| value.bad(bad.what, bad.fix))
 }
 
 #[cfg(test)]

@@ -130,8 +130,7 @@ pub struct Link {
     pub scenario: Scenario,
     /// The catalogue scenario that the link is based on, which supplies the question and the suggestions. It has the
     /// same protocol.
-    #[doc(alias = "scenario_spec")]
-    pub entry: Option<&'static ScenarioSpec>,
+    pub scenario_spec: Option<&'static ScenarioSpec>,
     /// Opens paused here.
     pub at: Option<Position>,
     pub play: Option<Range>,
@@ -166,7 +165,7 @@ impl Link {
     pub fn of(scenario: Scenario) -> Link {
         Link {
             scenario,
-            entry: None,
+            scenario_spec: None,
             at: None,
             play: None,
             view: Vec::new(),
@@ -187,12 +186,12 @@ impl Link {
 
     /// A link to a scenario of the catalogue.
     pub fn of_scenario(listed: Listed) -> Link {
-        Link { entry: Some(listed.entry), ..Link::of(listed.scenario()) }
+        Link { scenario_spec: Some(listed.scenario_spec), ..Link::of(listed.scenario()) }
     }
 
     /// Whether the run is an unmodified catalogue scenario, so that the scenario's answer applies.
     pub fn is_as_written(&self, catalogue: Catalogue) -> bool {
-        let original = self.entry.and_then(|spec| catalogue.scenario_of(spec));
+        let original = self.scenario_spec.and_then(|spec| catalogue.scenario_of(spec));
         original.is_some_and(|original| Scenario { version: self.scenario.version, ..original } == self.scenario)
     }
 
@@ -268,7 +267,7 @@ impl PartialEq for Link {
         let ids = |link: &Link| link.compare.iter().map(|protocol| protocol.id()).collect::<Vec<_>>();
         self.scenario == other.scenario
             && self.scenario.values.figure_edits() == other.scenario.values.figure_edits()
-            && self.entry.map(|spec| spec.id) == other.entry.map(|spec| spec.id)
+            && self.scenario_spec.map(|spec| spec.id) == other.scenario_spec.map(|spec| spec.id)
             && self.at == other.at
             && self.play == other.play
             && self.view == other.view

@@ -31,7 +31,7 @@ impl Link {
                 say!("longer than {limit} KB", "长度超过 {limit} KB"),
                 Text::new("Remove some faults", "请减少故障数量"),
             );
-            bad.nearest = catalogue.scenarios().next().map(|listed| listed.entry.id);
+            bad.nearest = catalogue.scenarios().next().map(|listed| listed.scenario_spec.id);
             return Err(bad);
         }
         let start = text.find('#').map_or(0, |at| at + 1);
@@ -77,7 +77,7 @@ fn read_link(whole: InputSlice, catalogue: Catalogue) -> Read<Link> {
         Some((path, query)) => (path, Some(query)),
         None => (whole, None),
     };
-    let near = |id: &str| catalogue.nearest(id).map(|listed| listed.entry.id);
+    let near = |id: &str| catalogue.nearest(id).map(|listed| listed.scenario_spec.id);
     let id = read_version(path).map_err(|mut bad| {
         bad.nearest = near(path.text().rsplit('/').next().unwrap_or_default());
         bad
@@ -105,7 +105,7 @@ fn read_link(whole: InputSlice, catalogue: Catalogue) -> Read<Link> {
         Some(query) if !query.text().is_empty() => read_query(&mut link, query, catalogue).map_err(|mut bad| {
             // Searching for the nearest would load every protocol's chunk, even if a tracking parameter is the only error.
             let named = listed.or_else(|| scenarios_of(protocol?).next());
-            bad.nearest = named.map(|listed| listed.entry.id).or_else(|| near(id.text()));
+            bad.nearest = named.map(|listed| listed.scenario_spec.id).or_else(|| near(id.text()));
             bad
         })?,
         _ => {}
@@ -200,7 +200,7 @@ fn read_query(link: &mut Link, query: InputSlice, catalogue: Catalogue) -> Read<
     if !faults.is_empty() || no_faults {
         let read = faults.into_iter().map(|(key, value)| notation.read_fault(key, value));
         link.scenario.faults = read.collect::<Read<Vec<_>>>()?;
-    } else if let Some(spec) = link.entry {
+    } else if let Some(spec) = link.scenario_spec {
         link.scenario.faults = faults_of(spec, &notation);
     }
     for (key, value) in assumptions {

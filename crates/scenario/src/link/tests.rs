@@ -32,7 +32,7 @@ fn a_bare_protocol_id_uses_the_defaults() {
 #[test]
 fn a_bare_scenario_id_opens_that_scenario() {
     for listed in CATALOGUE.scenarios() {
-        let text = format!("1/{}", listed.entry.id);
+        let text = format!("1/{}", listed.scenario_spec.id);
         let link = read(&text);
         assert_eq!(link.scenario, listed.scenario());
         assert_eq!(link.to_string(), text);
@@ -145,7 +145,7 @@ fn errors_give_the_invalid_part_its_range_and_the_nearest_scenario() {
         let error = error(text);
         assert_eq!((error.part.as_str(), error.nearest), (part, Some(nearest)), "{text}: {}", error.sentence());
         assert_eq!(&text[error.range], part, "{text}");
-        assert!(error.what.zh.chars().any(|c| c > '\u{3fff}') && error.mend.zh.chars().any(|c| c > '\u{3fff}'));
+        assert!(error.what.zh.chars().any(|c| c > '\u{3fff}') && error.fix.zh.chars().any(|c| c > '\u{3fff}'));
     }
 }
 
@@ -239,12 +239,12 @@ fn link() -> impl Strategy<Value = Link> {
     )
         .prop_map(
             |(
-                (entry, seed, values, faults, until),
+                (scenario_spec, seed, values, faults, until),
                 (at, play, mut view, flags),
                 (language, theme, digest, version),
                 schedule,
             )| {
-                let entry = CATALOGUE.scenarios().nth(entry).map(|listed| listed.entry);
+                let scenario_spec = CATALOGUE.scenarios().nth(scenario_spec).map(|listed| listed.scenario_spec);
                 let mut scenario = Scenario { seed, until: Span::micros(until), ..Scenario::of(&Errand) };
                 scenario.version = version;
                 scenario.values.set("workers", Value::Number(values.0));
@@ -263,7 +263,7 @@ fn link() -> impl Strategy<Value = Link> {
                     (from, to) => Range { from, to },
                 });
                 Link {
-                    entry,
+                    scenario_spec,
                     at: at.map(Position::from),
                     play,
                     view,
@@ -351,7 +351,7 @@ fn parses_or_gives_valid_error(text: &str) -> Result<(), TestCaseError> {
         }
         Err(error) => {
             prop_assert!(text.get(error.range.clone()).is_some(), "{:?} in {}", error.range, text);
-            prop_assert!(!error.what.en.is_empty() && !error.mend.en.is_empty() && error.nearest.is_some());
+            prop_assert!(!error.what.en.is_empty() && !error.fix.en.is_empty() && error.nearest.is_some());
         }
     }
     Ok(())

@@ -13,7 +13,7 @@ impl fmt::Display for Link {
     /// Omits the `#`, and any fault on a node that does not exist.
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         let parts = self.parts();
-        let path = self.listed().map_or(self.scenario.protocol.id(), |listed| listed.entry.id);
+        let path = self.listed().map_or(self.scenario.protocol.id(), |listed| listed.scenario_spec.id);
         write!(formatter, "{VERSION}/{path}")?;
         if !parts.is_empty() {
             write!(formatter, "?{}", parts.join("&"))?;
@@ -31,7 +31,7 @@ impl Link {
         }
 
         let protocol = self.scenario.protocol;
-        self.entry.and_then(|spec| scenarios_of(protocol).find(|own| own.entry.id == spec.id))
+        self.scenario_spec.and_then(|spec| scenarios_of(protocol).find(|own| own.scenario_spec.id == spec.id))
     }
 
     /// The `key=value` pairs that differ from the catalogue scenario, or else from the protocol's defaults.
@@ -58,7 +58,7 @@ impl Link {
             parts.push(format!("compare={}", ids.join(",")));
         }
         if let Some(scenario) = &self.beside {
-            parts.push(format!("beside={}", beside::write(scenario, self.entry)));
+            parts.push(format!("beside={}", beside::write(scenario, self.scenario_spec)));
         }
         match self.language {
             Some(Language::English) => parts.push("lang=en".to_owned()),
@@ -122,7 +122,7 @@ impl Link {
         }
         let topology = scenario.protocol.topology(&scenario.values);
         let notation = Notation::new(scenario.protocol, &topology);
-        let base_faults = self.listed().map_or_else(Vec::new, |listed| faults_of(listed.entry, &notation));
+        let base_faults = self.listed().map_or_else(Vec::new, |listed| faults_of(listed.scenario_spec, &notation));
         if scenario.faults != base_faults {
             if scenario.faults.is_empty() {
                 parts.push("faults=none".to_owned());

@@ -75,9 +75,9 @@ impl Captions {
             |differs: fn(&Card, &Card) -> bool| self.cards.iter().zip(cards).any(|(was, is)| differs(was, is));
         match step.kind {
             StepKind::Start => (step.at > Instant::START).then_some(Weight::Recovery),
-            StepKind::Strike(_) | StepKind::Heal(_) | StepKind::Lose(_, Loss::Dropped) => Some(Weight::Fault),
+            StepKind::Inject(_) | StepKind::Heal(_) | StepKind::Lose(_, Loss::Dropped) => Some(Weight::Fault),
             _ if is_changed(|was, is| was.band != is.band || was.alert != is.alert) => Some(Weight::Band),
-            _ if context.before[node].face() != context.after[node].face() => Some(Weight::Status),
+            _ if context.before[node].status() != context.after[node].status() => Some(Weight::Status),
             _ => is_changed(has_new_value).then_some(Weight::Field),
         }
     }

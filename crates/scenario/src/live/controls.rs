@@ -93,7 +93,7 @@ impl Controls<'_> {
         match self.run.scenario.sandbox() {
             Some(sandbox) => sandbox.controls.iter().filter_map(|control| self.tool(control)).collect(),
             None if protocol.source().is_none() => Vec::new(),
-            None => protocol.interventions().iter().map(|action| self.action(action)).collect(),
+            None => protocol.custom_faults().iter().map(|action| self.action(action)).collect(),
         }
     }
 
@@ -103,7 +103,7 @@ impl Controls<'_> {
         let name = self.run.topology.display_name(*node);
         Some(match what {
             StretchKind::Down => {
-                inject(say!("Restart {name}", "重启{name:#}"), Fault::Restart { node: *node, place: NOW })
+                inject(say!("Restart {name}", "重启{name:#}"), Fault::Restart { node: *node, injection_point: NOW })
             }
             _ => Choice { name: say!("Resume {name}", "恢复{name:#}"), input: Some(Input::Resume(*node)) },
         })
@@ -117,7 +117,7 @@ impl Controls<'_> {
 
     pub fn of_node(&self, node: NodeId) -> Vec<Choice> {
         if self.is(node, &StretchKind::Down) {
-            return vec![inject(Text::new("Restart", "重启"), Fault::Restart { node, place: NOW })];
+            return vec![inject(Text::new("Restart", "重启"), Fault::Restart { node, injection_point: NOW })];
         }
 
         let pause = if self.is(node, &StretchKind::Paused) {
@@ -125,9 +125,12 @@ impl Controls<'_> {
         } else {
             let lasting = self.outage();
             let duration = span(lasting);
-            inject(say!("Pause for {duration}", "停顿 {duration}（如 GC）"), Fault::Pause { node, place: NOW, lasting })
+            inject(
+                say!("Pause for {duration}", "停顿 {duration}（如 GC）"),
+                Fault::Pause { node, injection_point: NOW, lasting },
+            )
         };
-        let crash = inject(Text::new("Crash", "宕机"), Fault::Crash { node, place: NOW });
+        let crash = inject(Text::new("Crash", "宕机"), Fault::Crash { node, injection_point: NOW });
         let isolate = Choice {
             name: Text::new("Isolate", "隔离（网络分区）"),
             input: Input::partition(self.run, &[node]),
@@ -135,7 +138,7 @@ impl Controls<'_> {
 
         let protocol = self.run.scenario.protocol;
         let mut choices = vec![crash, pause, isolate];
-        for own in protocol.operations().iter().chain(protocol.interventions()) {
+        for own in protocol.operations().iter().chain(protocol.custom_faults()) {
             if own.arguments.is_empty() && (own.applies)(node, &self.run.topology) {
                 choices.push(Choice { name: own.name.clone(), input: self.operation(node, own) });
             }
@@ -269,8 +272,10 @@ impl Controls<'_> {
             Command::Do(operations) => {
                 operations.iter().filter_map(|text| operation(self.run, text)).find(|fault| self.accepts(fault))?
             }
-            Command::Crash(kind) => Fault::Crash { node: self.node_that(*kind)?, place: NOW },
-            Command::Pause(kind) => Fault::Pause { node: self.node_that(*kind)?, place: NOW, lasting: self.outage() },
+            Command::Crash(kind) => Fault::Crash { node: self.node_that(*kind)?, injection_point: NOW },
+            Command::Pause(kind) => {
+                Fault::Pause { node: self.node_that(*kind)?, injection_point: NOW, lasting: self.outage() }
+            }
             _ => return None,
         };
         Some(Input::Inject(fault))
@@ -278,7 +283,7 @@ impl Controls<'_> {
 
     fn operation(&self, node: NodeId, declared: &'static CustomFault) -> Option<Input> {
         let arguments = declared.arguments.iter().map(|argument| argument.minimum).collect();
-        let fault = Fault::Intervention { node, place: NOW, key: declared.key, arguments };
+        let fault = Fault::CustomFault { node, injection_point: NOW, key: declared.key, arguments };
         self.accepts(&fault).then_some(Input::Inject(fault))
     }
 

@@ -146,17 +146,17 @@ impl Guide {
             Deed::Do(text) => (run.expand_mentions(&self.button(text)?), operation(run, text)?),
             Deed::Crash(id) => {
                 let (node, name) = named_node(run, id)?;
-                (say!("Crash {name}", "让{name:#}宕机"), Fault::Crash { node, place: NOW })
+                (say!("Crash {name}", "让{name:#}宕机"), Fault::Crash { node, injection_point: NOW })
             }
             Deed::Restart(id) => {
                 let (node, name) = named_node(run, id)?;
-                (say!("Restart {name}", "重启{name:#}"), Fault::Restart { node, place: NOW })
+                (say!("Restart {name}", "重启{name:#}"), Fault::Restart { node, injection_point: NOW })
             }
             Deed::Pause(id) => {
                 let (node, name) = named_node(run, id)?;
                 (
                     say!("Pause {name} for {outage}", "让{name:#}停顿 {outage}"),
-                    Fault::Pause { node, place: NOW, lasting },
+                    Fault::Pause { node, injection_point: NOW, lasting },
                 )
             }
             Deed::Drop => (Text::new("Drop it", "丢弃这条消息"), Fault::Drop { message: message? }),

@@ -80,7 +80,7 @@ impl Input {
 }
 
 fn discard_future(faults: &mut Vec<Fault>, run: &Run, event: EventIndex, now: Instant) {
-    let mut injected = run.trace.struck.iter();
+    let mut injected = run.trace.injected.iter();
     faults.retain(|fault| {
         let first_step = injected.next().and_then(|steps| steps.first());
         match fault.injection_point() {

@@ -32,14 +32,14 @@ use faultline_sim::trace::{EventIndex, StepKind};
 
 /// The event at which the last fault or operation is injected, or else the first event.
 pub fn last_fault(run: &Run) -> EventIndex {
-    run.trace.struck.iter().filter_map(|steps| steps.first()).max().map_or(0, |step| run.trace.event_of(*step))
+    run.trace.injected.iter().filter_map(|steps| steps.first()).max().map_or(0, |step| run.trace.event_of(*step))
 }
 
 /// The faults that have begun by this event and have not been healed, each with its index and its start.
 fn active_faults(run: &Run, event: EventIndex) -> impl Iterator<Item = (usize, &Fault, Instant)> {
     let end = run.end_of(event);
-    run.scenario.faults.iter().zip(&run.trace.struck).enumerate().filter_map(move |(index, (fault, steps))| {
+    run.scenario.faults.iter().zip(&run.trace.injected).enumerate().filter_map(move |(index, (fault, steps))| {
         let latest = run.trace.steps[*steps.iter().rfind(|step| **step < end)? as usize];
-        matches!(latest.kind, StepKind::Strike(_)).then_some((index, fault, latest.at))
+        matches!(latest.kind, StepKind::Inject(_)).then_some((index, fault, latest.at))
     })
 }

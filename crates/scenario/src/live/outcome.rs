@@ -36,7 +36,7 @@ impl Outcome {
         let (holds, headline, property) = match lesson.property {
             Some(id) => {
                 let result = verdict(run, id)?;
-                let says = &result.property.says;
+                let says = &result.property.text;
                 let holds = holds_at(result, run, now);
                 (holds, if holds { says.held.clone() } else { says.broken.clone() }, Some(result.property))
             }

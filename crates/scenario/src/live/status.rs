@@ -51,8 +51,8 @@ impl Status {
     pub fn text(self) -> Text {
         match self {
             Status::Healthy => Text::new("No violation so far", "目前一切正常"),
-            Status::Stuck(property) => property.says.so_far.clone(),
-            Status::Violated(property) => property.says.broken.clone(),
+            Status::Stuck(property) => property.text.so_far.clone(),
+            Status::Violated(property) => property.text.broken.clone(),
             Status::AtLimit => Text::new("This run has reached its length limit.", "本次运行已达到长度上限。"),
         }
     }

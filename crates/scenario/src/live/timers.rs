@@ -38,7 +38,7 @@ impl Timers {
                         self.pending.push((timer, step.at));
                     }
                 }
-                StepKind::Strike(fault) if is_crash(&run.scenario.faults[usize::from(fault)]) => {
+                StepKind::Inject(fault) if is_crash(&run.scenario.faults[usize::from(fault)]) => {
                     self.pending.retain(|(timer, _)| trace.local(*timer).name.node != step.node);
                 }
                 _ => {}

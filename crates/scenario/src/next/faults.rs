@@ -37,12 +37,14 @@ pub(super) fn suggested(run: &Run, driver: &Driver, listed: &[Choice]) -> Vec<Fa
             nodes.push(node);
         }
     }
-    let crashes =
-        nodes.into_iter().filter_map(|node| Some(Fault::Crash { node, place: before_all(run, driver, node)? }));
+    let crashes = nodes
+        .into_iter()
+        .filter_map(|node| Some(Fault::Crash { node, injection_point: before_all(run, driver, node)? }));
     faults.extend(crashes.take(NODES_MAX));
 
     let down = (0..run.topology.nodes.len() as u8).map(NodeId).filter(|node| world.status(*node) == Status::Down);
-    let restarts = down.filter_map(|node| Some(Fault::Restart { node, place: before_all(run, driver, node)? }));
+    let restarts =
+        down.filter_map(|node| Some(Fault::Restart { node, injection_point: before_all(run, driver, node)? }));
     faults.extend(restarts.take(NODES_MAX));
     faults
 }
@@ -52,7 +54,7 @@ pub(super) fn suggested(run: &Run, driver: &Driver, listed: &[Choice]) -> Vec<Fa
 fn before_all(run: &Run, driver: &Driver, node: NodeId) -> Option<InjectionPoint> {
     match driver.next() {
         Next::Act(act) if act.at > driver.now() => Some(InjectionPoint::At(act.at)),
-        Next::Act(act) => act.moment.filter(|anchor| anchor.node() == node).map(InjectionPoint::Before),
+        Next::Act(act) => act.anchor.filter(|anchor| anchor.node() == node).map(InjectionPoint::Before),
         Next::Fault { at, .. } => Some(driver.now() + TICK).filter(|soon| *soon < at).map(InjectionPoint::At),
         Next::End(_) => Some(InjectionPoint::At(driver.now() + pace(&run.topology))),
     }

@@ -42,8 +42,7 @@ const LISTED_MAX: usize = 12;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Group {
     /// In progress.
-    #[doc(alias = "InProgress")]
-    UnderWay,
+    InProgress,
     Timers,
     Faults,
 }
@@ -62,8 +61,7 @@ pub struct PossibleEvent {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Next {
     /// The possible events. The first is the run's default next event, if any. Each group is contiguous.
-    #[doc(alias = "possible_events")]
-    pub prospects: Vec<PossibleEvent>,
+    pub possible_events: Vec<PossibleEvent>,
     /// The number of later events omitted.
     pub left_out: usize,
 }
@@ -94,13 +92,13 @@ impl Next {
         let order: Vec<Group> = possible_events.iter().map(|possible| possible.group).collect();
         let index = |group| order.iter().position(|other| *other == group);
         possible_events.sort_by_key(|possible| index(possible.group));
-        Some(Next { prospects: possible_events, left_out })
+        Some(Next { possible_events, left_out })
     }
 }
 
 fn group(action: &Scheduled) -> Group {
     match action {
-        Scheduled::Arrives(_) | Scheduled::Syncs(_) | Scheduled::Disconnects { .. } => Group::UnderWay,
+        Scheduled::Arrives(_) | Scheduled::Syncs(_) | Scheduled::Disconnects { .. } => Group::InProgress,
         Scheduled::Fires { .. } | Scheduled::Breaks { .. } => Group::Timers,
     }
 }
@@ -111,9 +109,9 @@ fn forced_next(run: &Run, event: EventIndex, first: Option<&Choice>, words: &Wor
     let step = trace.steps[*trace.events.get(event as usize + 1)? as usize];
     let faults = &run.scenario.faults;
     let (group, name) = match step.kind {
-        StepKind::Strike(fault) => (Group::Faults, words.step(faults.get(usize::from(fault))?)),
+        StepKind::Inject(fault) => (Group::Faults, words.step(faults.get(usize::from(fault))?)),
         StepKind::Heal(fault) => (Group::Faults, words.over(faults.get(usize::from(fault))?)),
-        StepKind::Start => (Group::UnderWay, words.starts(step.node)),
+        StepKind::Start => (Group::InProgress, words.starts(step.node)),
         StepKind::Lose(message, loss) => {
             let name = trace.message(message).name;
             let breaks = matches!(first, Some(Choice { action: Scheduled::Breaks { .. }, .. }));
@@ -121,7 +119,7 @@ fn forced_next(run: &Run, event: EventIndex, first: Option<&Choice>, words: &Wor
             if is_first || breaks && loss == Loss::ConnectionBroken {
                 return None;
             }
-            (Group::UnderWay, words.step(&Fault::Drop { message: name }))
+            (Group::InProgress, words.step(&Fault::Drop { message: name }))
         }
         _ => return None,
     };

@@ -7,8 +7,8 @@ use faultline_sim::fault::InjectionPoint;
 fn two_requests() -> (Run, EventIndex, [Fault; 2]) {
     let run = Run::of(scenario("1/errand"));
     let event = 2;
-    let possible_events = Next::after(&run, event).unwrap().prospects;
-    let in_flight = possible_events.into_iter().filter(|possible| possible.group == Group::UnderWay);
+    let possible_events = Next::after(&run, event).unwrap().possible_events;
+    let in_flight = possible_events.into_iter().filter(|possible| possible.group == Group::InProgress);
     let choices: Vec<Fault> = in_flight.filter_map(|possible| possible.fault).collect();
     (run, event, choices.try_into().expect("two requests in flight"))
 }
@@ -30,7 +30,7 @@ fn undoing_a_choice_restores_the_run() {
     let mut other = chosen(&run, &second);
     // Make a second choice, then undo both.
     let then = Next::after(&other, event + 1).unwrap();
-    let then = then.prospects.iter().filter_map(|possible| possible.fault.clone()).nth(1).unwrap();
+    let then = then.possible_events.iter().filter_map(|possible| possible.fault.clone()).nth(1).unwrap();
     let before = Before::of(&run.scenario);
     other = Run::of(Trail { run: &other, before, event: event + 1 }.and_then(then));
     for at in [event + 2, event + 1] {

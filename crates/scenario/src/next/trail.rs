@@ -70,6 +70,6 @@ impl<'a> Trail<'a> {
 
 /// The event at which a fault first took effect.
 pub fn injected_at(run: &Run, fault: FaultIndex) -> Option<EventIndex> {
-    let step = run.trace.struck.get(usize::from(fault))?.first()?;
+    let step = run.trace.injected.get(usize::from(fault))?.first()?;
     Some(run.trace.event_of(*step))
 }

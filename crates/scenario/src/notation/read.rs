@@ -20,19 +20,19 @@ impl Notation<'_> {
     pub(crate) fn read_fault(&self, key: InputSlice, value: InputSlice) -> Read<Fault> {
         let keys = FAULTS.iter().map(|(key, _)| *key);
         match alias::resolve(key.text(), keys.clone()).unwrap_or(key.text()) {
-            "crash" => self.target(value).map(|(node, point)| Fault::Crash { node, place: point }),
-            "restart" => self.target(value).map(|(node, point)| Fault::Restart { node, place: point }),
+            "crash" => self.target(value).map(|(node, point)| Fault::Crash { node, injection_point: point }),
+            "restart" => self.target(value).map(|(node, point)| Fault::Restart { node, injection_point: point }),
             "power" => {
                 let (value, kept) = match value.split_last('~') {
                     Some((value, kept)) => (value, kept.number(0, u64::from(u32::MAX))? as u32),
                     None => (value, 0),
                 };
-                self.target(value).map(|(node, point)| Fault::PowerLoss { node, place: point, kept })
+                self.target(value).map(|(node, point)| Fault::PowerLoss { node, injection_point: point, kept })
             }
             "pause" => {
                 let (value, lasting) = value.split_last('+').ok_or_else(|| incomplete("pause", value))?;
                 let lasting = lasting.time()?;
-                self.target(value).map(|(node, point)| Fault::Pause { node, place: point, lasting })
+                self.target(value).map(|(node, point)| Fault::Pause { node, injection_point: point, lasting })
             }
             "cut" => self.partition(value, false),
             "oneway" => self.partition(value, true),
@@ -51,13 +51,13 @@ impl Notation<'_> {
                 let (value, plus, by) = signed("jump", value)?;
                 let by = by.time::<Span>()?.as_micros() as i64;
                 let (node, point) = self.target(value)?;
-                Ok(Fault::ClockJump { node, place: point, by_micros: if plus { by } else { -by } })
+                Ok(Fault::ClockJump { node, injection_point: point, by_micros: if plus { by } else { -by } })
             }
             "rate" => {
                 let (value, fast, error) = signed("rate", value)?;
                 let error = error.number(0, RATE_ERROR_MAX_PPM as u64)? as i32;
                 let (node, point) = self.target(value)?;
-                Ok(Fault::ClockRate { node, place: point, error_ppm: if fast { error } else { -error } })
+                Ok(Fault::ClockRate { node, injection_point: point, error_ppm: if fast { error } else { -error } })
             }
             "do" => self.custom_fault(value),
             "first" => self.first(value),
@@ -305,7 +305,7 @@ impl Notation<'_> {
         let (node, point) = self.target(target)?;
         let mut parts = what.split_all('.');
         let key = parts.next().unwrap_or(what);
-        let declared = self.protocol.interventions().iter().chain(self.protocol.operations());
+        let declared = self.protocol.custom_faults().iter().chain(self.protocol.operations());
         let keys = declared.map(|custom_fault| custom_fault.key);
         let custom_fault = self
             .protocol
@@ -333,7 +333,7 @@ impl Notation<'_> {
             return Err(slice
                 .bad(Text::new("too many arguments", "参数过多"), Text::new("Remove the extra argument", "请删除")));
         }
-        Ok(Fault::Intervention { node, place: point, key: custom_fault.key, arguments })
+        Ok(Fault::CustomFault { node, injection_point: point, key: custom_fault.key, arguments })
     }
 }
 

@@ -114,7 +114,7 @@ fn errors_give_the_invalid_part_and_its_range() {
         if text.contains('=') {
             assert_eq!(&text[error.range.clone()], part, "{text}");
         }
-        assert!(!error.what.en.is_empty() && !error.mend.zh.is_empty());
+        assert!(!error.what.en.is_empty() && !error.fix.zh.is_empty());
     }
 }
 
@@ -214,10 +214,14 @@ fn action() -> impl Strategy<Value = Scheduled> {
 pub(crate) fn fault() -> impl Strategy<Value = Fault> {
     let lasting = || prop::option::of(span());
     prop_oneof![
-        target().prop_map(|(node, point)| Fault::Crash { node, place: point }),
-        (target(), any::<u32>()).prop_map(|((node, point), kept)| Fault::PowerLoss { node, place: point, kept }),
-        target().prop_map(|(node, point)| Fault::Restart { node, place: point }),
-        (target(), span()).prop_map(|((node, point), lasting)| Fault::Pause { node, place: point, lasting }),
+        target().prop_map(|(node, point)| Fault::Crash { node, injection_point: point }),
+        (target(), any::<u32>()).prop_map(|((node, point), kept)| Fault::PowerLoss {
+            node,
+            injection_point: point,
+            kept
+        }),
+        target().prop_map(|(node, point)| Fault::Restart { node, injection_point: point }),
+        (target(), span()).prop_map(|((node, point), lasting)| Fault::Pause { node, injection_point: point, lasting }),
         (groups(), any::<bool>(), instant(), lasting()).prop_map(|(groups, one_way, at, lasting)| Fault::Partition {
             groups,
             one_way,
@@ -235,15 +239,15 @@ pub(crate) fn fault() -> impl Strategy<Value = Fault> {
             by
         }),
         (target(), -(TIME_MAX_MICROS as i64)..=TIME_MAX_MICROS as i64)
-            .prop_map(|((node, point), by_micros)| Fault::ClockJump { node, place: point, by_micros }),
+            .prop_map(|((node, point), by_micros)| Fault::ClockJump { node, injection_point: point, by_micros }),
         (target(), -RATE_ERROR_MAX_PPM..=RATE_ERROR_MAX_PPM).prop_map(|((node, point), error_ppm)| Fault::ClockRate {
             node,
-            place: point,
+            injection_point: point,
             error_ppm
         }),
-        (1u8..5, instant(), 1u32..=9).prop_map(|(node, at, errand)| Fault::Intervention {
+        (1u8..5, instant(), 1u32..=9).prop_map(|(node, at, errand)| Fault::CustomFault {
             node: NodeId(node),
-            place: InjectionPoint::At(at),
+            injection_point: InjectionPoint::At(at),
             key: "lose-note",
             arguments: vec![errand],
         }),

@@ -12,13 +12,17 @@ impl Notation<'_> {
     /// Formats a fault: `crash=c@12ms`. Its nodes must exist; see [`Notation::knows_nodes_of`].
     pub fn write(&self, fault: &Fault) -> String {
         match fault {
-            Fault::Crash { node, place } => format!("crash={}", self.format_target(*node, place)),
-            Fault::PowerLoss { node, place, kept } => {
+            Fault::Crash { node, injection_point } => format!("crash={}", self.format_target(*node, injection_point)),
+            Fault::PowerLoss { node, injection_point, kept } => {
                 let kept = if *kept > 0 { format!("~{kept}") } else { String::new() };
-                format!("power={}{kept}", self.format_target(*node, place))
+                format!("power={}{kept}", self.format_target(*node, injection_point))
             }
-            Fault::Restart { node, place } => format!("restart={}", self.format_target(*node, place)),
-            Fault::Pause { node, place, lasting } => format!("pause={}+{lasting}", self.format_target(*node, place)),
+            Fault::Restart { node, injection_point } => {
+                format!("restart={}", self.format_target(*node, injection_point))
+            }
+            Fault::Pause { node, injection_point, lasting } => {
+                format!("pause={}+{lasting}", self.format_target(*node, injection_point))
+            }
             Fault::Partition { groups, one_way, at, lasting } => {
                 let key = if *one_way { "oneway" } else { "cut" };
                 let sides: Vec<String> = groups.iter().map(|group| self.names(group)).collect();
@@ -34,16 +38,16 @@ impl Notation<'_> {
             Fault::SlowLink { from, to, at, lasting, by } => {
                 format!("slow={}:{}@{at}{}~{by}", self.name(*from), self.name(*to), duration_suffix(*lasting))
             }
-            Fault::ClockJump { node, place, by_micros } => {
+            Fault::ClockJump { node, injection_point, by_micros } => {
                 let sign = if *by_micros < 0 { '-' } else { '+' };
                 let by = Span::micros(by_micros.unsigned_abs());
-                format!("jump={}{sign}{by}", self.format_target(*node, place))
+                format!("jump={}{sign}{by}", self.format_target(*node, injection_point))
             }
-            Fault::ClockRate { node, place, error_ppm } => {
-                format!("rate={}{error_ppm:+}", self.format_target(*node, place))
+            Fault::ClockRate { node, injection_point, error_ppm } => {
+                format!("rate={}{error_ppm:+}", self.format_target(*node, injection_point))
             }
-            Fault::Intervention { node, place, key, arguments } => {
-                let mut text = format!("do={}:{key}", self.format_target(*node, place));
+            Fault::CustomFault { node, injection_point, key, arguments } => {
+                let mut text = format!("do={}:{key}", self.format_target(*node, injection_point));
                 for argument in arguments {
                     let _ = write!(text, ".{argument}");
                 }

@@ -61,8 +61,8 @@ pub struct Annotations {
 
 /// The figure of the catalogue scenario that a run is.
 pub(super) fn written_for(run: &Run) -> Option<&'static Figure> {
-    let listed = run.scenario.listed().filter(|listed| listed.entry.until == run.scenario.until)?;
-    let (_, figure) = listed.protocol.annotations().iter().find(|(id, _)| *id == listed.entry.id)?;
+    let listed = run.scenario.listed().filter(|listed| listed.scenario_spec.until == run.scenario.until)?;
+    let (_, figure) = listed.protocol.annotations().iter().find(|(id, _)| *id == listed.scenario_spec.id)?;
     (!run.ending.is_limit()).then_some(figure)
 }
 

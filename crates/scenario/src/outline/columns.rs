@@ -101,7 +101,7 @@ impl Source<'_> {
     /// `None` for a fault of the network.
     pub fn node_of(self, event: EventIndex) -> Option<NodeId> {
         match self.kind(event) {
-            StepKind::Strike(index) | StepKind::Heal(index) => self.run.scenario.faults.get(usize::from(index))?.node(),
+            StepKind::Inject(index) | StepKind::Heal(index) => self.run.scenario.faults.get(usize::from(index))?.node(),
             _ => Some(self.run.trace.event(event).node),
         }
     }

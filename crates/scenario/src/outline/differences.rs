@@ -44,7 +44,7 @@ pub(super) fn add(origin: &Run, source: Source, inherited: &mut Annotations) {
 
     // Even a restart after the last row is what the user has asked for.
     let run = source.run;
-    for (fault, steps) in run.scenario.faults.iter().zip(&run.trace.struck) {
+    for (fault, steps) in run.scenario.faults.iter().zip(&run.trace.injected) {
         if fault.is_recovery()
             && edit.added.contains(&fault)
             && let Some(step) = steps.first()

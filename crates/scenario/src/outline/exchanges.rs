@@ -151,7 +151,7 @@ impl<'a> Source<'a> {
 
     /// The event at which a node starts that this one restarts.
     pub fn restarted(self, event: EventIndex) -> Option<EventIndex> {
-        let StepKind::Strike(index) = self.kind(event) else { return None };
+        let StepKind::Inject(index) = self.kind(event) else { return None };
         let Fault::Restart { node, .. } = self.run.scenario.faults.get(usize::from(index))? else { return None };
         let mut later = (event..self.run.len()).take(LOOKAHEAD_EVENTS);
         later.find(|it| self.kind(*it) == StepKind::Start && self.run.trace.event(*it).node == *node)

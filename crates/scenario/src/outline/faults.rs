@@ -47,11 +47,11 @@ impl Source<'_> {
                 let drift = if *error_ppm < 0 { Text::new("slow", "慢") } else { Text::new("fast", "快") };
                 say!("Clock runs {percent}% {drift}", "时钟偏{drift:#} {percent}%")
             }
-            Fault::Intervention { key: PREEMPT, .. } => Text::new("Race inside a statement", "语句内部的竞争"),
-            Fault::Intervention { key, arguments, .. } if self.is_own_program() => {
+            Fault::CustomFault { key: PREEMPT, .. } => Text::new("Race inside a statement", "语句内部的竞争"),
+            Fault::CustomFault { key, arguments, .. } if self.is_own_program() => {
                 as_words(words.custom_fault(key, arguments))
             }
-            Fault::Intervention { key, arguments, .. } => words.custom_fault(key, arguments),
+            Fault::CustomFault { key, arguments, .. } => words.custom_fault(key, arguments),
             _ => words.step(fault),
         }
     }
@@ -88,16 +88,16 @@ impl Source<'_> {
 
     /// See [`Row::is_operation`](super::Row::is_operation).
     pub fn is_operation(self, event: EventIndex) -> bool {
-        let (StepKind::Strike(index) | StepKind::Heal(index)) = self.kind(event) else { return false };
+        let (StepKind::Inject(index) | StepKind::Heal(index)) = self.kind(event) else { return false };
         let fault = self.run.scenario.faults.get(usize::from(index));
-        self.is_recovery(event) || matches!(fault, Some(Fault::Intervention { key, .. }) if *key != STALL)
+        self.is_recovery(event) || matches!(fault, Some(Fault::CustomFault { key, .. }) if *key != STALL)
     }
 
     /// When a database resumes a request's statement, if it preempts that on arrival.
     pub fn preempted_until(self, request: MessageIndex) -> Option<Instant> {
         let name = self.message(request).name;
         for fault in &self.run.scenario.faults {
-            let Fault::Intervention { node, key: PREEMPT, arguments, .. } = fault else { continue };
+            let Fault::CustomFault { node, key: PREEMPT, arguments, .. } = fault else { continue };
             if *node != name.to {
                 continue;
             }

@@ -174,7 +174,7 @@ impl<'a> Source<'a> {
             StepKind::Fire(timer) => mixed(0, &[node, "fires", run.trace.local(timer).name.kind]),
             StepKind::Durable(record) => mixed(0, &[node, "persists", run.trace.local(record).name.kind]),
             StepKind::Disconnected(peer) => mixed(0, &[node, "disconnects", run.topology.name(peer)]),
-            StepKind::Strike(index) => mixed(0, &[node, &self.link_key_of_fault(index), "begins"]),
+            StepKind::Inject(index) => mixed(0, &[node, &self.link_key_of_fault(index), "begins"]),
             StepKind::Heal(index) => mixed(0, &[node, &self.link_key_of_fault(index), "ends"]),
             _ => mixed(0, &[node, "starts"]),
         }

@@ -49,7 +49,7 @@ impl Source<'_> {
         let run = self.run;
         let fault = |index| run.scenario.faults.get(usize::from(index));
         Some(match self.kind(event) {
-            StepKind::Strike(index) => fault(index).map_or(Text::NONE, |fault| self.fault_label(fault)),
+            StepKind::Inject(index) => fault(index).map_or(Text::NONE, |fault| self.fault_label(fault)),
             StepKind::Heal(index) => match fault(index) {
                 Some(Fault::Pause { .. }) => Text::new("Resumed", "恢复运行"),
                 Some(Fault::Partition { .. }) => Text::new("Partition healed", "网络分区恢复"),

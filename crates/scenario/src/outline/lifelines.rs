@@ -45,7 +45,7 @@ impl<'a> Lifelines<'a> {
 
     fn update_cuts(&mut self, event: EventIndex) {
         match (self.source.kind(event), self.source.partition(event)) {
-            (StepKind::Strike(index), Some(sides)) => self.cuts.push((index, Cut::new(sides, false))),
+            (StepKind::Inject(index), Some(sides)) => self.cuts.push((index, Cut::new(sides, false))),
             (StepKind::Heal(index), _) => self.cuts.retain(|(own, _)| *own != index),
             _ => {}
         }
@@ -57,7 +57,7 @@ impl<'a> Lifelines<'a> {
 
         // A partition also ends if its healing has no row.
         let trace = &source.run.trace;
-        let events = trace.struck.iter().flatten().map(|step| trace.event_of(*step));
+        let events = trace.injected.iter().flatten().map(|step| trace.event_of(*step));
         for event in events.filter(|event| *event <= until.event && source.omits(Item::Local(*event))) {
             self.update_cuts(event);
         }

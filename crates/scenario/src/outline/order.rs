@@ -558,7 +558,7 @@ impl<'a> Source<'a> {
 
     /// The sides of the partition that begins at this event.
     pub fn partition(self, event: EventIndex) -> Option<&'a [Vec<NodeId>]> {
-        let StepKind::Strike(index) = self.kind(event) else { return None };
+        let StepKind::Inject(index) = self.kind(event) else { return None };
         match self.run.scenario.faults.get(usize::from(index))? {
             Fault::Partition { groups, .. } => Some(groups),
             _ => None,
@@ -567,13 +567,13 @@ impl<'a> Source<'a> {
 
     /// Whether the fault at this event ends, or undoes another.
     pub fn is_recovery(self, event: EventIndex) -> bool {
-        let StepKind::Strike(index) = self.kind(event) else { return true };
+        let StepKind::Inject(index) = self.kind(event) else { return true };
         self.run.scenario.faults.get(usize::from(index)).is_some_and(Fault::is_recovery)
     }
 
     /// Whether a fault begins or ends at this event.
     pub fn is_fault(self, event: EventIndex) -> bool {
-        let (StepKind::Strike(index) | StepKind::Heal(index)) = self.kind(event) else { return false };
+        let (StepKind::Inject(index) | StepKind::Heal(index)) = self.kind(event) else { return false };
         let fault = self.run.scenario.faults.get(usize::from(index));
         fault.is_some_and(|fault| fault.message().is_none() && !matches!(fault, Fault::First { .. }))
     }

@@ -54,7 +54,7 @@ impl Relevance {
     }
 
     fn read(run: &Run, last: EventIndex) -> Relevance {
-        let first_fault = run.trace.struck.iter().flatten().min().map_or(0, |step| run.trace.event_of(*step));
+        let first_fault = run.trace.injected.iter().flatten().min().map_or(0, |step| run.trace.event_of(*step));
         let mut sentences: Vec<Sentence> = Vec::new();
         let mut of_event = Vec::new();
 

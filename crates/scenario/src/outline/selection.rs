@@ -63,7 +63,7 @@ fn required(source: Source) -> Vec<Item> {
     let last = source.narrated.iter().copied().fold(source.last, EventIndex::max);
     let mut items = Vec::new();
 
-    for step in trace.struck.iter().flatten() {
+    for step in trace.injected.iter().flatten() {
         let event = trace.event_of(*step);
         if source.is_fault(event) && (event <= last || !source.is_recovery(event)) && !source.omits(Item::Local(event))
         {

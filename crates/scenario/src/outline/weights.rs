@@ -60,7 +60,7 @@ pub(super) struct Weights<'a> {
 impl<'a> Weights<'a> {
     pub fn of(source: Source<'a>, traffic: &'a Traffic) -> Weights<'a> {
         let trace = &source.run.trace;
-        let mut faults: Vec<EventIndex> = trace.struck.iter().flatten().map(|step| trace.event_of(*step)).collect();
+        let mut faults: Vec<EventIndex> = trace.injected.iter().flatten().map(|step| trace.event_of(*step)).collect();
         sort_by_key(&mut faults, |event| *event);
 
         let events = (0..=source.last as usize).map(|event| source.story.scores.get(event).copied().unwrap_or(0));

@@ -23,7 +23,7 @@ const VIOLATION: u32 = 1_000;
 /// delay also where it is sent.
 pub(super) fn effects(run: &Run) -> Vec<Vec<EventIndex>> {
     let trace = &run.trace;
-    run.scenario.faults.iter().zip(&trace.struck).map(|(fault, steps)| effects_of(trace, fault, steps)).collect()
+    run.scenario.faults.iter().zip(&trace.injected).map(|(fault, steps)| effects_of(trace, fault, steps)).collect()
 }
 
 fn effects_of(trace: &Trace, fault: &Fault, steps: &[StepIndex]) -> Vec<EventIndex> {
@@ -55,7 +55,7 @@ pub(super) fn decisive(run: &Run, observation: Option<&Observation>) -> EventInd
     {
         return at;
     }
-    let Some(observation) = observation else { return run.beats.last().map_or(last, |key_event| key_event.event) };
+    let Some(observation) = observation else { return run.key_events.last().map_or(last, |key_event| key_event.event) };
 
     // A liveness failure is established long after its cause, which is where the state went wrong.
     if let Some((_, at)) = failure {
@@ -114,7 +114,7 @@ pub(super) fn select(run: &Run, observation: &Observation, decisive: EventIndex)
 
 /// The key steps of a run that was not replayed: faults, decisions and verdicts.
 pub(super) fn from_trace(run: &Run, decisive: EventIndex) -> Vec<EventIndex> {
-    let mut steps: Vec<EventIndex> = run.beats.iter().map(|key_event| key_event.event).collect();
+    let mut steps: Vec<EventIndex> = run.key_events.iter().map(|key_event| key_event.event).collect();
     if let Err(index) = steps.binary_search(&decisive) {
         steps.insert(index, decisive);
     }

@@ -141,7 +141,7 @@ impl Story {
         let is_plain = run
             .scenario
             .origin
-            .is_some_and(|it| it.entry.rests_on.is_none() && it.scenario().values == run.scenario.values);
+            .is_some_and(|it| it.scenario_spec.rests_on.is_none() && it.scenario().values == run.scenario.values);
         if !is_plain
             && let Some(resting) = resting::event(run)
             && (note.is_none() || resting > decisive)
@@ -233,5 +233,5 @@ fn note(run: &Run, observation: Option<&Observation>, decisive: EventIndex) -> O
         Some(observation) if is_violation && node == acting => observation.handled(decisive),
         _ => None,
     };
-    Some(Note { event: decisive, node, message, is_violation, heading: &asked.property.says.broken, text })
+    Some(Note { event: decisive, node, message, is_violation, heading: &asked.property.text.broken, text })
 }

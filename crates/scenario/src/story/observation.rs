@@ -181,7 +181,7 @@ impl Observation {
         }
 
         if node == context.step().node {
-            let status = context.after[node.index()].face();
+            let status = context.after[node.index()].status();
             if let Some(now) = &status
                 && is_notable
                 && status != tracked.status

@@ -24,7 +24,7 @@ pub(super) fn event(run: &Run) -> Option<EventIndex> {
 
 /// The `rests-on` event of the scenario that this run is.
 fn declared(run: &Run) -> Option<EventIndex> {
-    run.find_event(run.scenario.listed()?.entry.rests_on?, 0)
+    run.find_event(run.scenario.listed()?.scenario_spec.rests_on?, 0)
 }
 
 /// Settings count as changed relative to the scenario's origin, or else to the defaults.

@@ -327,15 +327,15 @@ impl<'a> StateChange<'a> {
                 // Its fsyncs wait for it to resume.
                 self.remove(Key::End(Hold::Unsynced(node)));
                 self.hold(Hold::Paused(node), self.model.space.faults.assumptions.pause_max);
-                self.show(node, StepKind::Strike(0), None);
+                self.show(node, StepKind::Inject(0), None);
             }
             Injection::Partition(cut) => {
                 self.hold(Hold::Partition(cut), self.model.space.faults.assumptions.delay_max);
                 self.time_out_sessions();
-                self.show(self.model.space.cut(cut).sides[0][0], StepKind::Strike(0), None);
+                self.show(self.model.space.cut(cut).sides[0][0], StepKind::Inject(0), None);
             }
             Injection::Reset(one, other) => {
-                self.show(one, StepKind::Strike(0), None);
+                self.show(one, StepKind::Inject(0), None);
                 self.break_connection(one, other);
                 self.state.network.mark(Connection::Reset, one, other);
                 self.state.network.mark(Connection::Reset, other, one);
@@ -458,7 +458,7 @@ impl<'a> StateChange<'a> {
             Hold::Down(node) => {
                 self.state.starting |= 1 << node.0;
                 self.state.network.unmark(|state, _, peer| state == Connection::Unpowered && peer == node);
-                self.show(node, StepKind::Strike(0), None);
+                self.show(node, StepKind::Inject(0), None);
                 self.send_resets();
             }
             Hold::Paused(node) => {

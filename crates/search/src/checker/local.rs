@@ -201,7 +201,7 @@ impl Turn {
             }
             Input::Lapse(slot) => {
                 local.keys()?.lapse(slot);
-                (StepKind::Strike(0), None)
+                (StepKind::Inject(0), None)
             }
             Input::Sweep => {
                 let timer = ttl::watcher(&*local.node)?;
@@ -218,12 +218,13 @@ impl Turn {
                 local.node_mut().closed(now, peer, cause, &mut effects);
                 (StepKind::Disconnected(peer), None)
             }
-            Input::Custom(CustomFaultCall { key, arguments, .. }) => {
-                local.node_mut().intervene(now, key, arguments, &mut effects).then_some((StepKind::Strike(0), None))?
-            }
+            Input::Custom(CustomFaultCall { key, arguments, .. }) => local
+                .node_mut()
+                .on_custom_fault(now, key, arguments, &mut effects)
+                .then_some((StepKind::Inject(0), None))?,
             Input::StopSyncing => {
                 local.has_stopped_syncing = true;
-                (StepKind::Strike(0), None)
+                (StepKind::Inject(0), None)
             }
             Input::Resume => (StepKind::Heal(0), None),
             Input::Crash(kept) => {
@@ -233,7 +234,7 @@ impl Turn {
                 local.timers = Vec::new();
                 local.uncovered = 0;
                 local.has_stopped_syncing = false;
-                (StepKind::Strike(0), None)
+                (StepKind::Inject(0), None)
             }
         };
 

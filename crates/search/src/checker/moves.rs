@@ -180,11 +180,11 @@ impl Hold {
 impl Injection {
     /// The fault, without its time.
     pub fn fault(self, space: &Space, name: impl FnOnce(InFlight) -> MessageName) -> Fault {
-        let place = InjectionPoint::At(Instant::START);
+        let injection_point = InjectionPoint::At(Instant::START);
         match self {
-            Injection::Crash(node) => Fault::Crash { node, place },
-            Injection::PowerLoss(node, kept) => Fault::PowerLoss { node, place, kept: kept.into() },
-            Injection::Pause(node) => Fault::Pause { node, place, lasting: Span::ZERO },
+            Injection::Crash(node) => Fault::Crash { node, injection_point },
+            Injection::PowerLoss(node, kept) => Fault::PowerLoss { node, injection_point, kept: kept.into() },
+            Injection::Pause(node) => Fault::Pause { node, injection_point, lasting: Span::ZERO },
             Injection::Partition(index) => {
                 let cut = &space.cuts[usize::from(index)];
                 let groups = cut.sides.clone();
@@ -200,11 +200,11 @@ impl Injection {
             Injection::Duplicate { message, .. } => Fault::Duplicate { message: name(message), after: Span::ZERO },
             Injection::Custom(index, _) => {
                 let own = &space.custom_faults[usize::from(index)];
-                Fault::Intervention { node: own.node, place, key: own.key, arguments: own.arguments.clone() }
+                Fault::CustomFault { node: own.node, injection_point, key: own.key, arguments: own.arguments.clone() }
             }
             Injection::Drift(node) if contains(space.jumping, node) => clock_jump(node),
             Injection::Drift(node) => {
-                Fault::ClockRate { node, place, error_ppm: space.faults.assumptions.clocks.drift_max_ppm() }
+                Fault::ClockRate { node, injection_point, error_ppm: space.faults.assumptions.clocks.drift_max_ppm() }
             }
         }
     }

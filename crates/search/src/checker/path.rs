@@ -75,7 +75,7 @@ fn beginning(fault: &Fault, words: &Words, space: &Space) -> Text {
             return Text::new("A background task starts late", "后台任务延迟启动");
         }
         Fault::Choose { .. } => return words.fault(fault),
-        Fault::Intervention { key, arguments, .. } => words.custom_fault(key, arguments),
+        Fault::CustomFault { key, arguments, .. } => words.custom_fault(key, arguments),
         _ => fault.kind().map_or(Text::NONE, |kind| kind.name(1)),
     };
     let target = match (fault, fault.message(), fault.node()) {

@@ -36,7 +36,7 @@ pub(super) fn contains(set: NodeSet, node: NodeId) -> bool {
 
 /// A clock jump without its time and its size.
 pub(super) fn clock_jump(node: NodeId) -> Fault {
-    Fault::ClockJump { node, place: InjectionPoint::At(Instant::START), by_micros: 0 }
+    Fault::ClockJump { node, injection_point: InjectionPoint::At(Instant::START), by_micros: 0 }
 }
 
 pub(super) struct Space {
@@ -205,7 +205,7 @@ impl Observations {
 impl Space {
     pub fn new(scenario: Scenario, faults: FaultSpace, usual_burst: Span) -> Space {
         let topology = scenario.protocol.topology(&scenario.values);
-        let has_custom_faults = !scenario.protocol.interventions().is_empty();
+        let has_custom_faults = !scenario.protocol.custom_faults().is_empty();
         let custom_faults = if has_custom_faults { every_custom_fault(&scenario, &topology) } else { Vec::new() };
         let links = Links::new(topology.nodes.len());
         let latencies = topology.links.iter().map(|link| link.latency).chain([topology.latency]);

@@ -152,9 +152,9 @@ impl Attempt<'_> {
 
     fn advance(&mut self) -> Result<bool, Stop> {
         self.plan.actions_left = self.plan.actions_left.checked_sub(1).ok_or(Stop::Failed)?;
-        let struck = self.log.began.len();
+        let injected = self.log.began.len();
         let goes_on = self.driver.advance(&mut self.log).is_none();
-        if let Some((index, _)) = self.log.began.get(struck) {
+        if let Some((index, _)) = self.log.began.get(injected) {
             self.keep_surviving_writes(*index)?;
         }
         Ok(goes_on)
@@ -359,7 +359,7 @@ impl Attempt<'_> {
             Next::Act(act)
                 if (act.at < at || is_crash) && Some(act.node) == fault.node() && act.at <= self.driver.now() =>
             {
-                act.moment.map_or(InjectionPoint::At(act.at), InjectionPoint::Before)
+                act.anchor.map_or(InjectionPoint::At(act.at), InjectionPoint::Before)
             }
             _ => InjectionPoint::At(at),
         };
@@ -371,18 +371,18 @@ impl Attempt<'_> {
     }
 
     fn end(&mut self, index: usize, at: Instant) {
-        let struck = self.log.began.iter().find(|(other, _)| *other == index).map(|(_, at)| *at);
+        let injected = self.log.began.iter().find(|(other, _)| *other == index).map(|(_, at)| *at);
         let began = match self.plan.faults[index] {
             Fault::Crash { node, .. } | Fault::PowerLoss { node, .. } => {
                 // The checker lets a downtime exceed its limit by the latency around it.
-                let at = struck.zip(self.assumptions.downtime_max).map_or(at, |(crash, most)| at.min(crash + most));
-                return self.plan.faults.push(Fault::Restart { node, place: InjectionPoint::At(at) });
+                let at = injected.zip(self.assumptions.downtime_max).map_or(at, |(crash, most)| at.min(crash + most));
+                return self.plan.faults.push(Fault::Restart { node, injection_point: InjectionPoint::At(at) });
             }
             Fault::Delay { message, .. } | Fault::Duplicate { message, .. } => {
                 let sent = self.log.trace.messages.iter().find(|sent| sent.name == message);
                 sent.map(|sent| sent.due + self.delay_of(message))
             }
-            _ => struck,
+            _ => injected,
         };
 
         set_length(&mut self.plan.faults[index], at.since(began.unwrap_or(at)).max(GAP));
@@ -417,7 +417,7 @@ impl Recorder for Log {
         self.trace.locals.push(local);
     }
 
-    fn struck(&mut self, fault: FaultIndex) {
+    fn injected(&mut self, fault: FaultIndex) {
         self.began.push((fault.into(), self.now));
     }
 
@@ -440,7 +440,7 @@ impl Recorder for Log {
                 self.unsynced.retain(|record| record.node != node);
                 return self.started.push(node);
             }
-            StepKind::Strike(index) => return self.began.push((index.into(), at)),
+            StepKind::Inject(index) => return self.began.push((index.into(), at)),
             _ => return,
         };
 

@@ -175,12 +175,12 @@ impl Expansion<'_> {
                 self.model.space.nodes().for_each(|node| self.crash(wait, node, None));
                 self.reset(wait);
             }
-            (0..self.model.space.custom_faults.len() as u16).for_each(|index| self.intervene(wait, index));
+            (0..self.model.space.custom_faults.len() as u16).for_each(|index| self.on_custom_fault(wait, index));
         }
     }
 
     /// A custom fault or an action.
-    fn intervene(&mut self, before: &[Move], index: u16) {
+    fn on_custom_fault(&mut self, before: &[Move], index: u16) {
         let whole = Injection::Custom(index, None);
         let is_free = self.state.is_free(&self.model.space, whole);
         if !is_free && !self.allows(whole) {

@@ -45,9 +45,11 @@ pub(super) fn setback(faults: &[Fault]) -> Span {
 /// The entry of a fault list that ends this fault, if it takes one.
 pub(super) fn recovery(fault: &Fault, point: InjectionPoint) -> Option<Fault> {
     match *fault {
-        Fault::Crash { node, .. } | Fault::PowerLoss { node, .. } => Some(Fault::Restart { node, place: point }),
-        Fault::Intervention { node, key: STALL, .. } => {
-            Some(Fault::Intervention { node, place: point, key: RESUME, arguments: Vec::new() })
+        Fault::Crash { node, .. } | Fault::PowerLoss { node, .. } => {
+            Some(Fault::Restart { node, injection_point: point })
+        }
+        Fault::CustomFault { node, key: STALL, .. } => {
+            Some(Fault::CustomFault { node, injection_point: point, key: RESUME, arguments: Vec::new() })
         }
         _ => None,
     }
@@ -120,7 +122,7 @@ impl Candidate {
             [
                 ..,
                 Fault::Crash { .. } | Fault::PowerLoss { .. },
-                Fault::Restart { place: InjectionPoint::At(at), .. },
+                Fault::Restart { injection_point: InjectionPoint::At(at), .. },
             ] => Some(at.max(self.begins).since(self.begins)),
             _ => None,
         }

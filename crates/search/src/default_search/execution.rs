@@ -351,7 +351,7 @@ impl Execution {
     /// It ignores other data and subjects, so runs with equal behaviours can end in different states.
     pub fn behaviour(&self) -> u64 {
         let trace = self.trace();
-        let is_reaction = |kind| !matches!(kind, StepKind::Strike(_) | StepKind::Heal(_) | StepKind::Lose(..));
+        let is_reaction = |kind| !matches!(kind, StepKind::Inject(_) | StepKind::Heal(_) | StepKind::Lose(..));
         let mut classes: Vec<(u64, u32)> = Vec::new();
         let mut order = self.data;
         for step in trace.steps.iter().filter(|step| is_reaction(step.kind)) {

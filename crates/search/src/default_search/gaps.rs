@@ -4,7 +4,7 @@ use super::candidate::Candidate;
 use super::exceptions::Stated;
 use super::execution::Execution;
 use super::races::are_only_races;
-use super::sampler::Aim;
+use super::sampler::Focus;
 use super::search::{RUN_OVERHEAD_STEPS, Search};
 use faultline_check::PropertyKind;
 use faultline_sim::fault::FAULTS_MAX;
@@ -16,7 +16,7 @@ impl Search {
     /// What to aim at, if a proof leaves anything out and there is budget left.
     ///
     /// A program's proof for fewer faults than assumed counts too, so that assuming more does not lose these runs.
-    pub(super) fn wanted_aim(&self) -> Option<Aim> {
+    pub(super) fn wanted_focus(&self) -> Option<Focus> {
         let steps_max = self.request.steps_max;
         if !self.guided.has_more() || (self.steps() >= steps_max && self.spent.guided >= steps_max / SHARE_MIN) {
             return None;
@@ -32,12 +32,12 @@ impl Search {
         proofs.retain(|proof| self.setup.is_program() || matches!(proof, Stated::Timed(it) if it.faults == assumed));
 
         let exceptions = self.exceptions(&proofs);
-        (!exceptions.is_empty()).then(|| Aim { races: exceptions.has_races, drift: exceptions.has_drift() })
+        (!exceptions.is_empty()).then(|| Focus { races: exceptions.has_races, drift: exceptions.has_drift() })
     }
 
-    pub(super) fn run_guided(&mut self, aim: Aim) {
+    pub(super) fn run_guided(&mut self, focus: Focus) {
         let scope = self.planner.scope;
-        let candidate = self.guided.next(&self.sampler, &self.setup, scope, &self.durations, aim);
+        let candidate = self.guided.next(&self.sampler, &self.setup, scope, &self.durations, focus);
         let Some(candidate) = candidate.filter(|it| it.faults.len() <= FAULTS_MAX) else {
             self.spent.guided += RUN_OVERHEAD_STEPS;
             return;

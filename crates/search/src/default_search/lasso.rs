@@ -69,7 +69,7 @@ impl History {
         let duration = Span::micros(3 * quarter);
         let longest = longest.max(run.durations.longest());
 
-        let is_fault = |step: &&Step| matches!(step.kind, StepKind::Strike(_) | StepKind::Heal(_));
+        let is_fault = |step: &&Step| matches!(step.kind, StepKind::Inject(_) | StepKind::Heal(_));
         let settled = trace.steps.iter().rfind(is_fault).map_or(settled, |step| step.at.max(settled));
         let goes_on = run.may_cycle && !run.has_cycle;
         if !goes_on || settled.as_micros() >= quarter || duration < longest.times(MARGIN) {

@@ -276,7 +276,7 @@ impl Planner {
 
         for source in self.kinds.clone() {
             let sites = match source.kind {
-                FaultKind::Intervention => &next,
+                FaultKind::CustomFault => &next,
                 FaultKind::Delay if keeps_going => &all,
                 _ => continue,
             };
@@ -361,7 +361,7 @@ fn section_of(setup: &Setup, candidate: &Candidate) -> Section {
     match candidate.faults.last() {
         _ if candidate.is_pair => Section::Pairs,
         _ if candidate.is_other_length => Section::Lengths,
-        Some(Fault::Intervention { key, .. }) if can_finish(setup) && setup.space.is_action(key) => Section::Actions,
+        Some(Fault::CustomFault { key, .. }) if can_finish(setup) && setup.space.is_action(key) => Section::Actions,
         _ => Section::Singles,
     }
 }
@@ -442,7 +442,7 @@ fn first_affected_step(setup: &Setup, candidate: &Candidate, execution: &Executi
 
     let last = candidate.faults.iter().rposition(|fault| !fault.is_recovery()).unwrap_or(0);
     let injected = trace.steps.iter().position(|step| match step.kind {
-        StepKind::Strike(index) => usize::from(index) == setup.scenario.faults.len() + last,
+        StepKind::Inject(index) => usize::from(index) == setup.scenario.faults.len() + last,
         StepKind::Send(index) => Some(trace.message(index).name) == candidate.faults[last].message(),
         _ => false,
     });

@@ -184,9 +184,9 @@ fn instants(run: &Execution, node: NodeId, from: Instant) -> Vec<Instant> {
 
 impl Race {
     pub fn faults(&self) -> Vec<Fault> {
-        let fault = |Preemption { node, at, step, millis }| Fault::Intervention {
+        let fault = |Preemption { node, at, step, millis }| Fault::CustomFault {
             node,
-            place: InjectionPoint::At(at),
+            injection_point: InjectionPoint::At(at),
             key: PREEMPT,
             arguments: vec![step, millis],
         };
@@ -200,7 +200,8 @@ impl Race {
 
 impl Preemption {
     fn of(fault: &Fault) -> Option<Preemption> {
-        let Fault::Intervention { node, place: InjectionPoint::At(at), key: PREEMPT, arguments } = fault else {
+        let Fault::CustomFault { node, injection_point: InjectionPoint::At(at), key: PREEMPT, arguments } = fault
+        else {
             return None;
         };
         let [step, millis] = arguments[..] else { return None };

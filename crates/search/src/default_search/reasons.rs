@@ -166,7 +166,7 @@ fn repairs(setup: &Setup, scope: Scope, found: &Found, breach: Breach) -> Vec<(V
 
     // A recovery that comes at once meets other messages than one that comes after every timeout.
     let trace = Run::of(found.scenario.clone()).trace;
-    let last = trace.struck.iter().flatten().max().map_or(Instant::START, |step| trace.steps[*step as usize].at);
+    let last = trace.injected.iter().flatten().max().map_or(Instant::START, |step| trace.steps[*step as usize].at);
     let mut variants = Vec::new();
     for wait in [Span::millis(1), scope.longest] {
         let ends = Instant::START + plain(last.since(Instant::START) + wait);
@@ -197,7 +197,7 @@ fn restarted_after(found: &Found, longest: Span, wait: Span) -> (Vec<Fault>, Ins
     let mut last = found.instant;
     for Downtime { node, begins, ends } in downtimes(&Run::of(found.scenario.clone()).trace) {
         if ends.is_none_or(|ends| ends > begins + longest) {
-            let restart = |at| Fault::Restart { node, place: InjectionPoint::At(at) };
+            let restart = |at| Fault::Restart { node, injection_point: InjectionPoint::At(at) };
             faults.retain(|fault| ends.is_none_or(|ends| *fault != restart(ends)));
             faults.push(restart(begins + wait));
             last = last.max(begins + wait);

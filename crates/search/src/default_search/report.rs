@@ -148,7 +148,7 @@ impl Search {
         let words = Words::new(found.scenario.protocol, &self.setup.topology);
         let faults = found.added.iter().map(|fault| words.fault(fault)).collect();
         ExplainedCounterexample {
-            violation: found.property.says.broken.clone(),
+            violation: found.property.text.broken.clone(),
             faults,
             run: Counterexample::of(found),
         }

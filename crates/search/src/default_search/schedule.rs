@@ -1,7 +1,7 @@
 //! How the default search divides its budget among the plan, the sampler, random walks and the two proofs.
 
 use super::planner::Section;
-use super::sampler::Aim;
+use super::sampler::Focus;
 use super::search::{Search, Walker};
 
 /// A step of a timed run costs about as much as this many transitions of the model checker.
@@ -45,7 +45,7 @@ pub(super) enum Work {
     Check,
     Race,
     Choose,
-    Guided(Aim),
+    Guided(Focus),
 }
 
 impl Search {
@@ -129,7 +129,7 @@ impl Search {
         ];
         let wanted = turns.into_iter().filter(|(is_wanted, ..)| *is_wanted);
         let turn = wanted.min_by_key(|(_, spent, _)| *spent).map(|(.., work)| work);
-        turn.or_else(|| self.wanted_aim().map(Work::Guided))
+        turn.or_else(|| self.wanted_focus().map(Work::Guided))
     }
 
     /// A proof makes the pairs and the other lengths unnecessary, and one without bounds the single faults too. The sampler

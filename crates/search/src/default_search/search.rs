@@ -311,7 +311,7 @@ impl Search {
                 Some(Work::Check) => self.check(),
                 Some(Work::Race) => self.race(),
                 Some(Work::Choose) => self.choose(),
-                Some(Work::Guided(aim)) => self.run_guided(aim),
+                Some(Work::Guided(focus)) => self.run_guided(focus),
                 None => self.stop(),
             }
             self.update_status();

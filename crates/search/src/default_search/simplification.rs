@@ -55,17 +55,17 @@ fn complexity(run: &Run, found: &Found) -> usize {
     };
 
     // A fault in the middle of an exchange splits its row.
-    let interrupts = |(fault, struck): &(&Fault, &Vec<StepIndex>)| {
+    let interrupts = |(fault, injected): &(&Fault, &Vec<StepIndex>)| {
         let is_spanning = |message: &Message| {
             let is_near =
                 |step: &StepIndex| trace.steps[*step as usize].at.since(trace.steps[message.sent as usize].at) < QUIET;
-            struck.first().is_some_and(|step| message.sent < *step && is_near(step))
+            injected.first().is_some_and(|step| message.sent < *step && is_near(step))
         };
         fault
             .injection_point()
             .is_some_and(|point| !matches!(point, InjectionPoint::At(_)) || trace.messages.iter().any(is_spanning))
     };
-    let interruptions = run.scenario.faults.iter().zip(&trace.struck).filter(interrupts).count();
+    let interruptions = run.scenario.faults.iter().zip(&trace.injected).filter(interrupts).count();
 
     // A liveness failure has no last event, so all of its losses count, but no deliveries.
     let of_event = |event| match trace.event(event).kind {
@@ -117,7 +117,7 @@ impl Faults<'_> {
 
     fn plainer(&self, index: usize) -> Vec<Fault> {
         match self.added[index] {
-            Fault::PowerLoss { node, place, .. } => vec![Fault::Crash { node, place }],
+            Fault::PowerLoss { node, injection_point, .. } => vec![Fault::Crash { node, injection_point }],
             Fault::Partition { ref groups, one_way: true, at, lasting } => {
                 [self.drops.clone(), vec![Fault::Partition { groups: groups.clone(), one_way: false, at, lasting }]]
                     .concat()
@@ -135,7 +135,7 @@ impl Faults<'_> {
 
     fn injected_at(&self, index: usize) -> Option<Instant> {
         let trace = &self.run.trace;
-        let step = trace.struck[self.run.scenario.faults.len() - self.added.len() + index].first()?;
+        let step = trace.injected[self.run.scenario.faults.len() - self.added.len() + index].first()?;
         Some(trace.steps[*step as usize].at)
     }
 
@@ -173,8 +173,8 @@ impl Faults<'_> {
         let others: Vec<Fault> = others.map(|other| self.added[other].clone()).collect();
         let short = |at: &Instant| {
             vec![
-                Fault::Crash { node, place: InjectionPoint::At(*at) },
-                Fault::Restart { node, place: InjectionPoint::At(*at + QUIET) },
+                Fault::Crash { node, injection_point: InjectionPoint::At(*at) },
+                Fault::Restart { node, injection_point: InjectionPoint::At(*at + QUIET) },
             ]
         };
 

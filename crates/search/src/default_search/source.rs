@@ -22,7 +22,7 @@ impl Source {
     /// All of a protocol, the most common in production first. A restart is of a node that the scenario leaves down.
     pub fn all(protocol: &dyn Protocol) -> Vec<Source> {
         use FaultKind::*;
-        let own = (0..protocol.interventions().len()).map(|index| Source { kind: Intervention, own: Some(index) });
+        let own = (0..protocol.custom_faults().len()).map(|index| Source { kind: CustomFault, own: Some(index) });
         let rare = [Reset, PowerLoss, OneWayPartition, Restart, SlowLink, DiskStall, ClockJump, ClockRate];
         // A program's crash tends to need a restart too, so one fault on a message is the shorter counterexample.
         let common = match protocol.source() {
@@ -33,7 +33,7 @@ impl Source {
     }
 
     pub fn custom_fault(self, protocol: &dyn Protocol) -> Option<&'static CustomFault> {
-        protocol.interventions().get(self.own?)
+        protocol.custom_faults().get(self.own?)
     }
 
     /// Its key in links and in `--faults`, and its name.

@@ -99,7 +99,7 @@ impl Target<'_> {
                 return self.setup.crashed_nodes().into_iter().map(|node| (Point::Node(node, later), 0)).collect();
             }
             // A protocol's own fault can hit an idle node, such as a replica that is promoted, so every event is a site for it.
-            (Intervention, _) => {
+            (CustomFault, _) => {
                 let at_node = |node| {
                     let here = (node == site.node()).then_some(here);
                     let later = Point::Node(node, later);
@@ -152,17 +152,17 @@ impl Target<'_> {
             let message = Some(self.trace.message(index)).filter(|it| it.payload.tone() == Tone::Reply)?;
 
             // A crash would take a message on a connection with it.
-            let (place, begins) = if message.connected {
+            let (injection_point, begins) = if message.connected {
                 (InjectionPoint::At(message.due + TICK + TICK), message.due + TICK + TICK)
             } else {
                 (InjectionPoint::After(site.anchor), site.step.at)
             };
             let node = site.node();
-            let restart = Fault::Restart { node, place: InjectionPoint::At(begins + TICK) };
+            let restart = Fault::Restart { node, injection_point: InjectionPoint::At(begins + TICK) };
             let crash = if self.setup.topology.nodes[node.index()].node.syncs_in_background() {
-                Fault::PowerLoss { node, place, kept: 0 }
+                Fault::PowerLoss { node, injection_point, kept: 0 }
             } else {
-                Fault::Crash { node, place }
+                Fault::Crash { node, injection_point }
             };
             let kind = crash.kind()?.into();
             Some(Candidate::new(vec![crash, restart], kind, begins, begins + TICK))
@@ -259,7 +259,7 @@ fn affects(fault: &Fault, site: &Site) -> bool {
 fn magnitude_penalty(kind: FaultKind, index: usize) -> u32 {
     match kind {
         FaultKind::ClockJump => index as u32 / 2,
-        FaultKind::Intervention => rank_of(index),
+        FaultKind::CustomFault => rank_of(index),
         _ => 0,
     }
 }

@@ -38,7 +38,11 @@ impl Candidate {
         let next: Vec<&Step> = later.iter().filter(is_usual).filter(|step| paused.insert(step.node)).collect();
         let lasting = resumes.since(next.first()?.at);
         let pause = |step: &&Step| {
-            Some(Fault::Pause { node: step.node, place: InjectionPoint::Before(trace.anchor(step.kind)?), lasting })
+            Some(Fault::Pause {
+                node: step.node,
+                injection_point: InjectionPoint::Before(trace.anchor(step.kind)?),
+                lasting,
+            })
         };
 
         Some(Candidate {

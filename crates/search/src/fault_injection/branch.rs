@@ -311,7 +311,7 @@ impl Branch {
         if !self.can_inject || self.left.in_all == 0 {
             return;
         }
-        let Some(anchor) = act.moment else { return };
+        let Some(anchor) = act.anchor else { return };
 
         if self.gaps & bit(act.node) != 0 {
             self.gaps &= !bit(act.node);
@@ -328,7 +328,7 @@ impl Branch {
 
     /// Queues the candidates just after an action.
     fn after(&mut self, act: Act, points: &InjectionPoints, record: &Record) {
-        let Some(anchor) = act.moment.filter(|_| self.can_inject) else {
+        let Some(anchor) = act.anchor.filter(|_| self.can_inject) else {
             self.gaps |= bit(act.node);
             return;
         };
@@ -358,7 +358,7 @@ impl Branch {
     }
 
     fn subjects(&self, points: &InjectionPoints, record: &Record) -> Subjects {
-        if self.left.has(FaultKind::Intervention, &points.budget) { record.subjects() } else { Subjects::default() }
+        if self.left.has(FaultKind::CustomFault, &points.budget) { record.subjects() } else { Subjects::default() }
     }
 
     /// Adds to a shape what else determines the rest of this subtree. The current time is included unless

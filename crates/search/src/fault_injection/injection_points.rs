@@ -66,9 +66,9 @@ impl InjectionPoints {
     ) -> Vec<Fault> {
         use FaultKind::*;
         let kinds: &[FaultKind] = match driver.world().status(node) {
-            Status::Running => &[Crash, PowerLoss, Pause, ClockJump, Intervention],
+            Status::Running => &[Crash, PowerLoss, Pause, ClockJump, CustomFault],
             Status::Paused => &[Crash, PowerLoss],
-            Status::Down => &[Intervention],
+            Status::Down => &[CustomFault],
         };
         self.faults(kinds, Point::Node(node, point), driver, left, subjects)
     }

@@ -51,8 +51,7 @@ pub struct SearchParameters {
     pub properties: Vec<&'static Property>,
     pub budget: Budget,
     /// The stop condition.
-    #[doc(alias = "stop_condition")]
-    pub aim: StopCondition,
+    pub stop_condition: StopCondition,
     pub bounds: Bounds,
     /// Whether to prune runs that reach a visited state. Tests turn it off to check that the result is the same.
     pub merging: bool,
@@ -92,7 +91,7 @@ impl SearchParameters {
             from: None,
             to: None,
             budget: Budget::up_to(IN_ALL_DEFAULT, &[FaultKind::Crash, FaultKind::Drop]),
-            aim: StopCondition::First,
+            stop_condition: StopCondition::First,
             bounds: Bounds::default(),
             merging: true,
             share: Share::WHOLE,
@@ -137,8 +136,7 @@ pub enum SearchStatus {
 #[derive(Clone, Debug)]
 pub struct Progress {
     /// The status.
-    #[doc(alias = "status")]
-    pub standing: SearchStatus,
+    pub status: SearchStatus,
     /// Runs started, each with its own fault list.
     pub runs: u64,
     /// Runs pruned at a visited state.

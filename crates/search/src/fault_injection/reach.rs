@@ -18,8 +18,7 @@ pub enum Reached {
     /// No violation in any run within the fault budget.
     Stands,
     /// Undecided: the search reached a resource limit.
-    #[doc(alias = "Undecided")]
-    NotJudged,
+    Undecided,
 }
 
 /// One search per instant. [`Reach::advance`] advances it in slices.
@@ -32,7 +31,7 @@ pub struct Reach {
 }
 
 impl Reach {
-    /// Ignores the parameters' `from` and `aim`.
+    /// Ignores the parameters' `from` and `focus`.
     pub fn new(parameters: SearchParameters, mut instants: Vec<Instant>) -> Reach {
         instants.sort_unstable();
         instants.dedup();
@@ -48,7 +47,8 @@ impl Reach {
     pub fn advance(&mut self, steps: u32) -> bool {
         let Some(index) = self.reached.iter().position(|reached| *reached == Reached::NotYet) else { return true };
         let from = self.instants[index];
-        let parameters = || SearchParameters { from: Some(from), aim: StopCondition::First, ..self.parameters.clone() };
+        let parameters =
+            || SearchParameters { from: Some(from), stop_condition: StopCondition::First, ..self.parameters.clone() };
         let search = self.search.get_or_insert_with(|| Search::new(parameters()));
 
         let status = search.run_slice(steps);
@@ -69,7 +69,7 @@ impl Reach {
             }
             // Later instants have a subset of these injection points.
             (SearchStatus::Covered, None) => self.reached[index..].fill(Reached::Stands),
-            (_, None) => self.reached[index] = Reached::NotJudged,
+            (_, None) => self.reached[index] = Reached::Undecided,
         }
         !self.reached.contains(&Reached::NotYet)
     }

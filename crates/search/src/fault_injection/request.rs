@@ -35,8 +35,7 @@ pub struct SearchRequest {
     /// The maximum number of faults per run; see [`Budget::read`] for the default.
     pub at_most: Option<u8>,
     /// The stop condition.
-    #[doc(alias = "stop_condition")]
-    pub aim: StopCondition,
+    pub stop_condition: StopCondition,
     pub bounds: Bounds,
     /// Whether to try random walks first, where they apply; see [`crate::random_walk`].
     pub walks_first: bool,
@@ -50,7 +49,7 @@ impl SearchRequest {
             properties: Vec::new(),
             faults: String::new(),
             at_most: None,
-            aim: StopCondition::First,
+            stop_condition: StopCondition::First,
             bounds: Bounds::default(),
             walks_first: false,
         }
@@ -61,7 +60,7 @@ impl SearchRequest {
         let link = timed(&self.link, catalogue)?;
         let mut parameters = SearchParameters {
             from: link.at.and_then(Position::last_complete_instant),
-            aim: self.aim,
+            stop_condition: self.stop_condition,
             bounds: self.bounds,
             ..SearchParameters::of(link.scenario)
         };
@@ -111,8 +110,7 @@ pub(crate) fn breakable(scenario: &Scenario, id: &str) -> Read<&'static Property
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct FaultInjectionReport {
     /// The status.
-    #[doc(alias = "status")]
-    pub standing: SearchStatus,
+    pub status: SearchStatus,
     pub runs: u64,
     pub merged: u64,
     pub repeating: u64,
@@ -129,8 +127,7 @@ pub struct FaultInjectionReport {
     /// Coverage or progress, in one sentence.
     pub sentence: Text,
     /// The counterexamples.
-    #[doc(alias = "counterexamples")]
-    pub breaks: Vec<Counterexample>,
+    pub counterexamples: Vec<Counterexample>,
     /// The current iteration and the position within it; `found_at` has the same for each counterexample.
     pub at: (u8, u64),
     pub found_at: Vec<(u8, u64)>,
@@ -168,19 +165,19 @@ impl FaultInjectionReport {
     pub(crate) fn new(
         progress: &Progress,
         parameters: &SearchParameters,
-        breaks: Vec<Counterexample>,
+        counterexamples: Vec<Counterexample>,
         warnings: &dyn Fn() -> Vec<Warning>,
     ) -> FaultInjectionReport {
         let protocol = parameters.scenario.protocol;
         let topology = protocol.topology(&parameters.scenario.values);
         let notation = Notation::new(protocol, &topology);
 
-        let Progress { standing: status, runs, merged, repeating, cut, candidates, steps, states, .. } = *progress;
+        let Progress { status, runs, merged, repeating, cut, candidates, steps, states, .. } = *progress;
         let Progress { depth, place, covered, memory_bytes, ref trying, ref open, .. } = *progress;
-        let found_nothing = status != SearchStatus::Searching && breaks.is_empty();
+        let found_nothing = status != SearchStatus::Searching && counterexamples.is_empty();
 
         FaultInjectionReport {
-            standing: status,
+            status,
             runs,
             merged,
             repeating,
@@ -193,9 +190,9 @@ impl FaultInjectionReport {
             covered,
             memory_bytes,
             trying: trying.iter().map(|fault| notation.write(fault)).collect(),
-            sentence: progress.sentence(parameters, breaks.len()),
-            table: progress.warned_verdicts(parameters, &breaks, warnings),
-            breaks,
+            sentence: progress.sentence(parameters, counterexamples.len()),
+            table: progress.warned_verdicts(parameters, &counterexamples, warnings),
+            counterexamples,
             at: (1 + depth, place),
             found_at: Vec::new(),
             unreached: if found_nothing { unreached_lines(&parameters.scenario) } else { Vec::new() },

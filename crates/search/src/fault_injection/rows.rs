@@ -19,7 +19,7 @@ impl Progress {
         warnings: &dyn Fn() -> Vec<Warning>,
     ) -> Verdicts {
         let scenario = &parameters.scenario;
-        let is_covered = self.standing == SearchStatus::Covered;
+        let is_covered = self.status == SearchStatus::Covered;
         let limit = scenario.protocol.source().and_then(|source| source.limit(&scenario.values));
         let runs = counted(self.runs, "run");
         let number = grouped(self.runs);
@@ -29,7 +29,7 @@ impl Progress {
                 return Row::violated(property, Some(found.clone()));
             }
             match &limit {
-                _ if self.standing == SearchStatus::Found => Row::not_checked(property, &Row::STOPPED),
+                _ if self.status == SearchStatus::Found => Row::not_checked(property, &Row::STOPPED),
                 Some(limit) => Row::not_checked(property, limit),
                 None if property.kind == PropertyKind::Eventually && self.open.contains(&index) => {
                     Row::not_checked(property, &Row::PENDING)

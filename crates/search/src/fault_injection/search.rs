@@ -71,7 +71,7 @@ impl Search {
             found: Vec::new(),
             found_at: Vec::new(),
             progress: Progress {
-                standing: SearchStatus::Searching,
+                status: SearchStatus::Searching,
                 runs: 0,
                 merged: 0,
                 repeating: 0,
@@ -136,12 +136,12 @@ impl Search {
     /// Advances by about this many steps of runs.
     pub fn run_slice(&mut self, steps: u32) -> SearchStatus {
         for _ in 0..steps {
-            if self.progress.standing != SearchStatus::Searching {
+            if self.progress.status != SearchStatus::Searching {
                 break;
             }
             self.step();
         }
-        self.progress.standing
+        self.progress.status
     }
 
     /// For tests of the pruning by inactive timers, which `keeps_deadlines` turns off: the states that the search passes,
@@ -297,12 +297,12 @@ impl Search {
     }
 
     fn end_iteration(&mut self) {
-        if self.progress.standing != SearchStatus::Searching {
+        if self.progress.status != SearchStatus::Searching {
             return;
         }
         self.progress.covered = Some(self.progress.depth);
         if self.progress.depth == self.parameters.budget.in_all() {
-            self.progress.standing = SearchStatus::Covered;
+            self.progress.status = SearchStatus::Covered;
         } else {
             self.progress.depth += 1;
             self.begin_iteration();
@@ -322,12 +322,12 @@ impl Search {
             None => self.progress.not_replayed += 1,
             Some(found) => {
                 // A violation that needs no added fault does not end the search.
-                let can_stop = self.parameters.aim == StopCondition::First && !found.added.is_empty();
+                let can_stop = self.parameters.stop_condition == StopCondition::First && !found.added.is_empty();
                 self.found.push(found);
                 self.found_at.push((1 + self.progress.depth, self.progress.place));
                 self.unsettled[index] = false;
                 if can_stop || !self.unsettled.contains(&true) {
-                    self.progress.standing = SearchStatus::Found;
+                    self.progress.status = SearchStatus::Found;
                 }
             }
         }
@@ -339,11 +339,11 @@ impl Search {
 
     fn enforce_bounds(&mut self) {
         if self.progress.runs > self.parameters.bounds.runs_max {
-            self.progress.standing = SearchStatus::OutOfRuns;
+            self.progress.status = SearchStatus::OutOfRuns;
         } else if self.progress.runs.is_multiple_of(256)
             && self.memory_bytes() > self.parameters.bounds.memory_bytes_max
         {
-            self.progress.standing = SearchStatus::OutOfMemory;
+            self.progress.status = SearchStatus::OutOfMemory;
         }
     }
 }

@@ -15,8 +15,8 @@ use faultline_text::{counted, grouped};
 
 /// The kinds of faults that a search may inject in a protocol's runs: custom faults only where it declares some.
 pub fn kinds_of(protocol: &'static dyn Protocol) -> impl Iterator<Item = FaultKind> {
-    let intervenes = !protocol.interventions().is_empty();
-    FaultKind::ALL.into_iter().filter(move |kind| intervenes || *kind != FaultKind::Intervention)
+    let has_custom_faults = !protocol.custom_faults().is_empty();
+    FaultKind::ALL.into_iter().filter(move |kind| has_custom_faults || *kind != FaultKind::CustomFault)
 }
 
 /// Describes faults given in link syntax, skipping any that do not parse.
@@ -36,14 +36,15 @@ const MISTAKE_FAULTS: u8 = 2;
 /// The scenario that shows a mistake among the fewest servers.
 fn shown(catalogue: Catalogue, protocol: &dyn Protocol, parameter: &Parameter, mistake: &Choice) -> Option<Listed> {
     let is_checked = |listed: &Listed| mistake.breaks.is_none_or(|id| listed.scenario().property(id).is_ok());
-    let shows = |listed: &Listed| listed.entry.parameters.contains(&(parameter.key, mistake.key)) && is_checked(listed);
+    let shows =
+        |listed: &Listed| listed.scenario_spec.parameters.contains(&(parameter.key, mistake.key)) && is_checked(listed);
     // Prefer a scenario with only this mistake: another one might cause the violation.
     let mistakes = |listed: &Listed| {
         let is_mistake = |(key, value): &&(&str, &str)| {
             let declared = protocol.parameters().iter().find(|declared| declared.key == *key);
             declared.is_some_and(|declared| declared.mistakes().any(|choice| choice.key == *value))
         };
-        listed.entry.parameters.iter().filter(is_mistake).count()
+        listed.scenario_spec.parameters.iter().filter(is_mistake).count()
     };
     catalogue.scenarios_in(protocol).filter(shows).min_by_key(|listed| (mistakes(listed), servers(listed)))
 }
@@ -96,7 +97,7 @@ impl SearchRequest {
         let listed = shown(catalogue, protocol, parameter, mistake)?;
 
         // Spare servers do not count towards the cluster size.
-        let has_spare = listed.entry.parameters.iter().any(|(key, _)| *key == "members");
+        let has_spare = listed.scenario_spec.parameters.iter().any(|(key, _)| *key == "members");
         let words = if protocol.family() == Family::Consensus && servers(&listed) == Some(5) && !has_spare {
             Text::new(
                 "This mistake only shows with five servers, so a ten-second search may miss it. See the recorded counterexample: ",
@@ -149,19 +150,19 @@ impl Counterexample {
 impl FaultInjectionReport {
     /// The first counterexample that adds to the original run.
     pub fn new_break(&self) -> Option<&Counterexample> {
-        self.breaks.iter().find(|found| found.is_new())
+        self.counterexamples.iter().find(|found| found.is_new())
     }
 
     /// The properties that the original run already violates.
     pub fn broken_already(&self) -> impl Iterator<Item = &str> {
-        self.breaks.iter().filter(|found| !found.is_new()).map(|found| &found.property[..])
+        self.counterexamples.iter().filter(|found| !found.is_new()).map(|found| &found.property[..])
     }
 
     /// The summary of a cancelled search.
     pub fn stopped(&self) -> Text {
         let runs = grouped(self.runs);
         let counted = counted(self.runs, "run");
-        let (nothing, nothing_zh) = if self.breaks.is_empty() {
+        let (nothing, nothing_zh) = if self.counterexamples.is_empty() {
             ("no violation", "未发现反例")
         } else {
             ("no further violation", "未发现其他违反")
@@ -210,7 +211,7 @@ mod tests {
     #[test]
     fn figures_are_formatted_and_never_divide_by_zero() {
         let report = FaultInjectionReport {
-            standing: SearchStatus::Searching,
+            status: SearchStatus::Searching,
             runs: 48_210,
             merged: 0,
             repeating: 0,
@@ -224,7 +225,7 @@ mod tests {
             memory_bytes: 1_500_000,
             trying: Vec::new(),
             sentence: Text::same(""),
-            breaks: Vec::new(),
+            counterexamples: Vec::new(),
             at: (3, 0),
             found_at: Vec::new(),
             unreached: Vec::new(),

@@ -91,7 +91,7 @@ impl Progress {
         let Text { en: in_all, zh: in_all_zh } = budget.at_most(budget.in_all());
         let Text { en: left_out, zh: left_out_zh } = budget.left_out();
 
-        match (self.standing, self.covered) {
+        match (self.status, self.covered) {
             (SearchStatus::Searching, _) => {
                 let depth = self.depth;
                 let most = budget.in_all();
@@ -114,11 +114,8 @@ impl Progress {
                 )
             }
             (SearchStatus::OutOfRuns | SearchStatus::OutOfMemory, covered) => {
-                let (what, what_zh) = if self.standing == SearchStatus::OutOfRuns {
-                    ("run", "运行次数")
-                } else {
-                    ("memory", "内存")
-                };
+                let (what, what_zh) =
+                    if self.status == SearchStatus::OutOfRuns { ("run", "运行次数") } else { ("memory", "内存") };
                 let (en, zh) = match covered {
                     Some(covered) => {
                         let covered = budget.at_most(covered);

@@ -48,8 +48,8 @@ pub fn state_space(
     budget: Faults,
 ) -> StateSpace {
     let topology = scenario.protocol.topology(&scenario.values);
-    let intervenes = budget.allowances().iter().any(|allowance| allowance.allowed == FaultKind::Intervention);
-    let custom_faults = if intervenes { every_custom_fault(scenario, &topology) } else { Vec::new() };
+    let has_custom_faults = budget.allowances().iter().any(|allowance| allowance.allowed == FaultKind::CustomFault);
+    let custom_faults = if has_custom_faults { every_custom_fault(scenario, &topology) } else { Vec::new() };
     StateSpace::new(topology, scenario.seed, properties, rule, budget).with_custom_faults(custom_faults)
 }
 
@@ -115,8 +115,8 @@ fn allowed(kind: FaultKind) -> Result<FaultKind, Text> {
 /// Converts a fault budget for the model checker, or explains which kind does not apply.
 pub fn faults(budget: &Budget) -> Result<Faults, Text> {
     let allowance = |allowance: &fault_injection::Allowance| {
-        let fault_injection::Allowance { kind, node, intervention: custom_fault, most } = *allowance;
-        Ok(Allowance { allowed: allowed(kind)?, node, intervention: custom_fault, most })
+        let fault_injection::Allowance { kind, node, custom_fault, most } = *allowance;
+        Ok(Allowance { allowed: allowed(kind)?, node, custom_fault, most })
     };
     let allowances = budget.allowances().iter().map(allowance).collect::<Result<Vec<_>, Text>>()?;
     Faults::new(allowances, budget.in_all())
@@ -165,7 +165,8 @@ fn as_timed_run(
             let budget = Budget::of_faults(&faults)?;
             let bounds = fault_injection::Bounds { runs_max: RUNS_MAX, ..fault_injection::Bounds::default() };
             let (_, found) =
-                Search::new(SearchParameters { budget, aim: StopCondition::First, bounds, ..parameters }).finish();
+                Search::new(SearchParameters { budget, stop_condition: StopCondition::First, bounds, ..parameters })
+                    .finish();
             found
                 .into_iter()
                 .find(|found| property.kind != PropertyKind::Eventually || left_down(&found.added) <= stops)

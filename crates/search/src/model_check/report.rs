@@ -42,8 +42,7 @@ pub struct Verdict {
     /// The property's ID.
     pub property: String,
     /// The summary of the verdict.
-    #[doc(alias = "summary")]
-    pub judged: VerdictSummary,
+    pub summary: VerdictSummary,
     /// The counterexample, if there is one and it replays.
     pub opens: Option<Counterexample>,
     /// Whether a random walk found the run, so that a shorter one may exist.
@@ -60,8 +59,7 @@ pub enum VerdictSummary {
     Seen(u32),
     NotSeen,
     /// Undecided: the search ended early.
-    #[doc(alias = "Undecided")]
-    NotJudged,
+    Undecided,
 }
 
 impl ModelCheckReport {
@@ -74,7 +72,7 @@ impl ModelCheckReport {
             findings
                 .map(|(finding, found)| Verdict {
                     property: finding.id.to_owned(),
-                    judged: VerdictSummary::of(&finding.outcome),
+                    summary: VerdictSummary::of(&finding.outcome),
                     opens: found.as_ref().map(Counterexample::of),
                     by_random_walk: finding.by_random_walk,
                 })
@@ -118,7 +116,7 @@ impl ModelCheckReport {
 
     /// The first property that is violated.
     pub fn broken(&self) -> Option<&Verdict> {
-        self.verdicts.iter().find(|verdict| matches!(verdict.judged, VerdictSummary::Violated(_)))
+        self.verdicts.iter().find(|verdict| matches!(verdict.summary, VerdictSummary::Violated(_)))
     }
 
     /// Labelled statistics, given the elapsed time.
@@ -165,11 +163,11 @@ impl ModelCheckReport {
         };
 
         match (limit, self.broken()) {
-            (_, Some(Verdict { judged: VerdictSummary::Violated(steps), by_random_walk: true, .. })) => say!(
+            (_, Some(Verdict { summary: VerdictSummary::Violated(steps), by_random_walk: true, .. })) => say!(
                 "Found by a random walk of {steps} steps after exploring {states} states; a shorter counterexample may exist",
                 "搜索 {states} 个状态后，随机游走 {steps} 步找到反例；可能存在更短的反例"
             ),
-            (_, Some(Verdict { judged: VerdictSummary::Violated(steps), .. })) => {
+            (_, Some(Verdict { summary: VerdictSummary::Violated(steps), .. })) => {
                 let found = counted(self.states, "state");
                 let shortest = counted((*steps).into(), "step");
                 say!(
@@ -197,7 +195,7 @@ impl VerdictSummary {
             Outcome::Violated { .. } => VerdictSummary::Violated(steps),
             Outcome::Seen(_) => VerdictSummary::Seen(steps),
             Outcome::NotSeen => VerdictSummary::NotSeen,
-            Outcome::NotJudged => VerdictSummary::NotJudged,
+            Outcome::Undecided => VerdictSummary::Undecided,
         }
     }
 
@@ -219,7 +217,7 @@ impl VerdictSummary {
             (VerdictSummary::Violated(steps), _) => say!("violated in {counted}", "执行 {steps} 步后不再成立"),
             (VerdictSummary::Seen(steps), _) => say!("reachable in {counted}", "{steps} 步可达"),
             (VerdictSummary::NotSeen, _) => Text::new("unreachable within these bounds", "在搜索范围内不可达"),
-            (VerdictSummary::NotJudged, _) => Text::new("inconclusive: the search ended early", "未判定：搜索提前结束"),
+            (VerdictSummary::Undecided, _) => Text::new("inconclusive: the search ended early", "未判定：搜索提前结束"),
         }
     }
 }

@@ -62,7 +62,7 @@ impl CheckRequest {
             properties: Vec::new(),
             faults: String::new(),
             at_most: None,
-            timers: TimerRule::Patient,
+            timers: TimerRule::WhenIdle,
             bounds: Bounds::default(),
         }
     }

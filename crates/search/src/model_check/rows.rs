@@ -20,7 +20,7 @@ pub fn discard_results_of_limits<S>(scenario: &Scenario, report: &mut Report<S>)
     let is_witness =
         |finding: &Finding<S>| finding.kind != PropertyKind::Eventually && finding.outcome.path().is_some();
     for finding in report.findings.iter_mut().filter(|finding| !is_witness(finding) && limit(scenario).is_some()) {
-        finding.outcome = Outcome::NotJudged;
+        finding.outcome = Outcome::Undecided;
         finding.why = None;
     }
 }
@@ -48,16 +48,16 @@ pub fn verdicts<S>(
                     say!("no violation with these options: all {states}", "这些选项下未发现反例：共 {number} 个状态");
                 Row::no_violation(property, detail, true)
             }
-            (Outcome::NotJudged, Some(limit)) => Row::not_checked(property, &limit),
-            (Outcome::NotJudged, None) if has_violation && report.end == End::Cancelled => {
+            (Outcome::Undecided, Some(limit)) => Row::not_checked(property, &limit),
+            (Outcome::Undecided, None) if has_violation && report.end == End::Cancelled => {
                 Row::not_checked(property, &Row::STOPPED)
             }
-            (Outcome::NotJudged, None) if property.kind == PropertyKind::Always => Row::no_violation(
+            (Outcome::Undecided, None) if property.kind == PropertyKind::Always => Row::no_violation(
                 property,
                 say!("no violation in the first {states}", "前 {number} 个状态中未发现反例"),
                 false,
             ),
-            (Outcome::NotJudged, None) => Row::not_checked(
+            (Outcome::Undecided, None) => Row::not_checked(
                 property,
                 &Text::new(
                     "it needs all states, and the search stopped at a limit",
@@ -75,7 +75,7 @@ pub fn verdicts<S>(
 /// The faults and the races that the untimed model does not have with these options.
 pub fn left_out(budget: &Budget, rule: TimerRule) -> Vec<Text> {
     let faults = if budget.in_all() == 0 { Text::new("faults of any kind", "任何故障") } else { budget.left_out() };
-    let races = (rule == TimerRule::Patient).then_some(Text::new(
+    let races = (rule == TimerRule::WhenIdle).then_some(Text::new(
         "races with a sleep or a timeout, because “patient” timers fire only when nothing else can happen",
         "与 sleep 或超时的竞争，因为“patient”定时器只在没有其他事件时触发",
     ));

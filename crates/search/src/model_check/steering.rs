@@ -151,7 +151,7 @@ impl Steering {
     fn advance(&mut self) -> bool {
         let mut sent = None;
         if let Next::Act(act) = self.driver.next()
-            && let Some(Anchor::Sends(message)) = act.moment
+            && let Some(Anchor::Sends(message)) = act.anchor
             && !act.connected
             && !self.faults.contains(&Fault::Drop { message })
         {

@@ -26,7 +26,7 @@ impl Context {
         let nodes = (0..topology.nodes.len() as u8).map(NodeId).collect();
         let reliable = in_force(scenario, &topology).reliable;
         let protocol = scenario.protocol;
-        let requests = protocol.interventions().iter().filter(|custom| protocol.requests().contains(&custom.key));
+        let requests = protocol.custom_faults().iter().filter(|custom| protocol.requests().contains(&custom.key));
         Context { topology, seed: scenario.seed, nodes, reliable, requests: requests.collect() }
     }
 

@@ -52,19 +52,19 @@ impl Exploring {
 /// The walks for a request. They start in the initial state and inject all faults themselves, so they do not apply
 /// mid-run or to a scenario with faults. It is public only for tests.
 pub fn walks(parameters: &fault_injection::SearchParameters, share: Share) -> Option<Search> {
-    let fault_injection::SearchParameters { scenario, properties, aim, from, .. } = parameters;
+    let fault_injection::SearchParameters { scenario, properties, stop_condition, from, .. } = parameters;
     let is_initial = from.is_none_or(|from| from == Instant::START) && scenario.faults.is_empty();
     let walks_max = if mistakes(scenario).next().is_some() { WALKS_FOR_MISTAKE } else { WALKS_OTHERWISE };
 
     let parameters = SearchParameters {
         scenario: scenario.clone(),
         properties: properties.clone(),
-        aim: *aim,
+        stop_condition: *stop_condition,
         steps_max: u64::MAX,
         share,
     }
     .without_timing_properties();
-    let applies = is_initial && *aim == StopCondition::First && !parameters.properties.is_empty();
+    let applies = is_initial && *stop_condition == StopCondition::First && !parameters.properties.is_empty();
     let mut search = applies.then(|| Search { walks_max, ..Search::new(parameters) })?;
 
     if let Some(keys) = teaching::operations(scenario) {
@@ -86,7 +86,7 @@ pub(crate) fn for_default_search(
     let mut parameters = SearchParameters {
         scenario: scenario.clone(),
         properties: properties.to_vec(),
-        aim: StopCondition::Each,
+        stop_condition: StopCondition::Each,
         steps_max,
         share: Share::WHOLE,
     };

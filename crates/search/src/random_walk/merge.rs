@@ -14,15 +14,15 @@ impl Exploring {
         partials: &[(&FaultInjectionReport, bool)],
         parameters: &SearchParameters,
     ) -> (FaultInjectionReport, bool) {
-        let counterexamples = first_counterexamples(partials, parameters.aim);
-        let can_stop =
-            parameters.aim == StopCondition::First && counterexamples.iter().any(|(_, found)| found.is_new());
+        let counterexamples = first_counterexamples(partials, parameters.stop_condition);
+        let can_stop = parameters.stop_condition == StopCondition::First
+            && counterexamples.iter().any(|(_, found)| found.is_new());
         let is_past = |at: (u8, u64)| partials.iter().all(|(partial, done)| *done || partial.at > at);
         let is_found = (can_stop || counterexamples.len() == parameters.properties.len())
             && counterexamples.last().is_some_and(|(at, _)| is_past(*at));
         let is_over = is_found || partials.iter().all(|(_, done)| *done);
 
-        let limit_reached = partials.iter().map(|(partial, _)| partial.standing);
+        let limit_reached = partials.iter().map(|(partial, _)| partial.status);
         let limit_reached =
             limit_reached.filter(|status| matches!(status, SearchStatus::OutOfRuns | SearchStatus::OutOfMemory)).min();
         let status = match (is_over, is_found, limit_reached) {
@@ -44,7 +44,7 @@ impl Exploring {
         let total =
             |count: fn(&FaultInjectionReport) -> u64| reported.iter().map(|partial| count(partial)).sum::<u64>();
         let progress = Progress {
-            standing: status,
+            status,
             runs: total(|partial| partial.runs),
             merged: total(|partial| partial.merged),
             repeating: total(|partial| partial.repeating),
@@ -94,8 +94,10 @@ fn first_counterexamples<'a>(
     partials: &[(&'a FaultInjectionReport, bool)],
     stop_condition: StopCondition,
 ) -> Vec<((u8, u64), &'a Counterexample)> {
-    let mut found: Vec<_> =
-        partials.iter().flat_map(|(partial, _)| partial.found_at.iter().copied().zip(&partial.breaks)).collect();
+    let mut found: Vec<_> = partials
+        .iter()
+        .flat_map(|(partial, _)| partial.found_at.iter().copied().zip(&partial.counterexamples))
+        .collect();
     sort_by_key(&mut found, |(at, _)| *at);
 
     let mut counterexamples: Vec<((u8, u64), &Counterexample)> = Vec::new();

@@ -45,8 +45,7 @@ pub struct SearchParameters {
     pub scenario: Scenario,
     pub properties: Vec<&'static Property>,
     /// The stop condition.
-    #[doc(alias = "stop_condition")]
-    pub aim: StopCondition,
+    pub stop_condition: StopCondition,
     /// The event budget for all walks. Shrinking may exceed it.
     pub steps_max: u64,
     /// This worker's share of the walks.
@@ -160,7 +159,7 @@ impl Search {
                 None => self.take_walk(),
             }
 
-            let is_met = match self.parameters.aim {
+            let is_met = match self.parameters.stop_condition {
                 StopCondition::First => !self.found.is_empty(),
                 StopCondition::Each => self.open.is_empty(),
             };

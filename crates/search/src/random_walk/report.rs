@@ -14,7 +14,7 @@ impl Search {
     /// The current report.
     pub fn report(&self) -> FaultInjectionReport {
         FaultInjectionReport {
-            standing: self.status,
+            status: self.status,
             runs: self.walks,
             merged: 0,
             repeating: 0,
@@ -28,7 +28,7 @@ impl Search {
             memory_bytes: 0,
             trying: Vec::new(),
             sentence: sentence(self.status, self.walks, self.found.is_empty()),
-            breaks: self.found.iter().map(Counterexample::of).collect(),
+            counterexamples: self.found.iter().map(Counterexample::of).collect(),
             at: (0, self.last),
             found_at: self.found_at.clone(),
             unreached: Vec::new(),

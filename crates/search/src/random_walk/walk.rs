@@ -214,7 +214,7 @@ impl Walk {
         let has_happened = self.world.inject_custom_now(node, key, arguments, &mut tape);
         if has_happened {
             let arguments = arguments.to_vec();
-            self.order.push(Ordered::Fault(Fault::Intervention { node, place: point, key, arguments }));
+            self.order.push(Ordered::Fault(Fault::CustomFault { node, injection_point: point, key, arguments }));
         }
         has_happened
     }
@@ -228,8 +228,8 @@ impl Walk {
         let mut tape = Tape { record: &mut self.record, watch: &mut self.watch, broken: &mut self.violated };
         self.world.restart_now(node, &mut tape);
 
-        self.order.push(Ordered::Fault(Fault::PowerLoss { node, place: InjectionPoint::At(at), kept: 0 }));
-        self.order.push(Ordered::Fault(Fault::Restart { node, place: InjectionPoint::At(after) }));
+        self.order.push(Ordered::Fault(Fault::PowerLoss { node, injection_point: InjectionPoint::At(at), kept: 0 }));
+        self.order.push(Ordered::Fault(Fault::Restart { node, injection_point: InjectionPoint::At(after) }));
         self.start();
         true
     }

@@ -179,7 +179,7 @@ fn merged_shares_have_the_counterexample_and_the_warnings_of_one_search() {
     let alone = report(Share::WHOLE);
     assert!(is_done);
     assert_violated(&together.table, "charged-once");
-    assert_eq!(together.breaks, alone.breaks);
+    assert_eq!(together.counterexamples, alone.counterexamples);
     assert_eq!(together.table.warnings, alone.table.warnings);
 }
 
@@ -230,7 +230,7 @@ fn random_walks_find_a_repeated_request_but_never_finish() {
         let parameters = random_walk::SearchParameters {
             properties: scenario.properties().collect(),
             scenario,
-            aim: StopCondition::First,
+            stop_condition: StopCondition::First,
             steps_max: 5_000,
             share: Share::WHOLE,
         };

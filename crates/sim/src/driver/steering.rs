@@ -31,8 +31,7 @@ pub struct Act {
     pub at: Instant,
     pub node: NodeId,
     /// Its anchor, unless it has none or the run has already passed it.
-    #[doc(alias = "anchor")]
-    pub moment: Option<Anchor>,
+    pub anchor: Option<Anchor>,
     /// Whether a fault just after it can differ from one just before it. False for setting a timer, which a fault at
     /// the node either cancels or leaves intact.
     pub counts: bool,
@@ -161,7 +160,7 @@ impl World {
         let effect = self.runtimes[node.index()].pending.front();
         let counts = matches!(effect, Some(Effect::Send { .. } | Effect::Write { .. } | Effect::Fsync));
         let connected = matches!(effect, Some(Effect::Send { connected: true, .. }));
-        Act { at, node, moment: self.anchor(Action::Perform(node)), counts, connected }
+        Act { at, node, anchor: self.anchor(Action::Perform(node)), counts, connected }
     }
 
     fn act_due(&self, due: Due, action: Action) -> Act {
@@ -172,7 +171,7 @@ impl World {
             Action::Break { .. } => false,
             _ => self.status(node) == Status::Running,
         };
-        Act { at: due.at, node, moment: anchor.filter(|_| !due.is_second_copy()), counts, connected: false }
+        Act { at: due.at, node, anchor: anchor.filter(|_| !due.is_second_copy()), counts, connected: false }
     }
 
     /// Moves the delivery of one copy of an in-flight message. Returns its previous due time.

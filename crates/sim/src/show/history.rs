@@ -33,8 +33,7 @@ pub struct Operation {
     /// Whether it can modify the object; otherwise it is a read.
     pub changes: bool,
     /// A short label: "read 3".
-    #[doc(alias = "text")]
-    pub says: Text,
+    pub text: Text,
     /// The value alone, if there is one: "3".
     pub value: String,
 }
@@ -67,8 +66,7 @@ pub struct Contradiction {
     /// The operations that rule out its response, in invocation order.
     pub excluded_by: Vec<u32>,
     /// A one-sentence explanation.
-    #[doc(alias = "text")]
-    pub says: Text,
+    pub text: Text,
     /// The valid responses, if known: "could only be 5 or 6".
     pub possible: Option<Text>,
 }

@@ -39,8 +39,7 @@ impl Epoch {
 pub struct ServerLog {
     pub node: NodeId,
     /// The role.
-    #[doc(alias = "role")]
-    pub place: ServerRole,
+    pub role: ServerRole,
     /// The newest epoch that it knows.
     pub epoch: Epoch,
     /// The number of entries compacted into a snapshot.
@@ -97,8 +96,7 @@ pub struct Quorum {
     /// Whether it is decisive. If not, it is shown because it looks as if it were.
     pub decides: bool,
     /// A short label: "elected by 3 of 5".
-    #[doc(alias = "text")]
-    pub says: Text,
+    pub text: Text,
 }
 
 /// What servers agree on.

@@ -88,7 +88,7 @@ impl Page<'_> {
     /// Links to the sections. They are named by kind, since their titles would give away the guess.
     fn contents(&self) -> Markup {
         let table = self.chapter.table.as_ref().map(|_| ("table", self.say("Compare", "对比")));
-        let (guess, fix) = if self.chapter.cure.is_trade_off {
+        let (guess, fix) = if self.chapter.fix.is_trade_off {
             (self.say("The partition", "网络分区"), self.say("The trade-off", "取舍"))
         } else {
             (self.say("The failure", "故障"), self.say("The fix", "修复"))

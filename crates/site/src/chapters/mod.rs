@@ -28,7 +28,7 @@ pub(crate) use options::shown_options;
 
 /// Whether one of the chapter's follow-up questions shows a thumbnail of the scenario.
 pub(crate) fn cites(chapter: &Chapter, listed: Listed) -> bool {
-    chapter.follow_ups.iter().any(|asked| asked.run == listed.entry.id)
+    chapter.follow_ups.iter().any(|asked| asked.run == listed.scenario_spec.id)
 }
 
 /// The chapter's files in both languages: each one's path in the site, and its text. `thumbnails` has the scenarios that it

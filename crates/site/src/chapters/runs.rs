@@ -71,7 +71,7 @@ pub(super) struct Runs {
 
 impl Runs {
     pub fn of(chapter: &Chapter, catalogue: Catalogue, thumbnails: &BTreeMap<&str, Thumbnail>) -> Read<Runs> {
-        let Chapter { calm, guess, cure: fix, further, task, follow_ups, .. } = chapter;
+        let Chapter { calm, guess, fix, further, task, follow_ups, .. } = chapter;
         let (property, _) = guess.shown_by;
         let guess = Staged::of("guess", asking(guess.story.run, property, catalogue)?);
         Ok(Runs {

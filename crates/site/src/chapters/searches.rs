@@ -127,7 +127,7 @@ impl Page<'_> {
     pub(super) fn task(&self) -> Markup {
         let task = &self.chapter.task;
         let staged = &self.runs.task;
-        let evaluate = Order::Judge { task: task.search, barred: task.barred.to_vec(), link: "" };
+        let evaluate = Order::Check { task: task.search, barred: task.barred.to_vec(), link: "" };
         let point = self.say(
             "Or select a lifeline or an arrow and inject your own fault.",
             "也可以点击图中的生命线或箭头，自己注入故障。",

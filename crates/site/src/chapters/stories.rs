@@ -61,7 +61,7 @@ impl Page<'_> {
                 self.words(&say!("The answer is “{right}”. ", "正确答案是“{}”。", right.zh))
             }
         };
-        let onward = if self.chapter.cure.is_trade_off {
+        let onward = if self.chapter.fix.is_trade_off {
             self.say("What is the alternative?", "另一种选择呢？")
         } else {
             self.say("How do you fix it?", "怎么解决？")
@@ -108,7 +108,7 @@ impl Page<'_> {
     }
 
     pub(super) fn fix(&self) -> Markup {
-        let fix = &self.chapter.cure;
+        let fix = &self.chapter.fix;
         let fixed = &self.runs.fix;
         let guess = &self.runs.guess;
         let variant = |link: Link, words: &Text, is_fixed: bool| {

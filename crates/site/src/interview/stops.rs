@@ -46,7 +46,7 @@ impl Lesson {
         let unreadable = |bad: Box<ParseError>| failed(&bad.sentence().en);
         let (chapter, [name, question, answer]) =
             chapter_of(stop).zip(texts(stop)).ok_or_else(|| failed("no such chapter"))?;
-        if stop.sandbox.is_some_and(|id| catalogue.sandboxes().all(|listed| listed.entry.id != id)) {
+        if stop.sandbox.is_some_and(|id| catalogue.sandboxes().all(|listed| listed.scenario_spec.id != id)) {
             return Err(failed("no such sandbox"));
         }
 

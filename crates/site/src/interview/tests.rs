@@ -138,7 +138,7 @@ fn a_first_lesson_has_the_plain_flow() {
     for Chapter { id, calm, .. } in chapters() {
         let link = Link::read(calm.run, KNOWN).unwrap();
         let run = Run::of(link.scenario);
-        let is_fault = |fault: &Fault| !matches!(fault, Fault::Intervention { key: "join", .. });
+        let is_fault = |fault: &Fault| !matches!(fault, Fault::CustomFault { key: "join", .. });
         problems.extend(run.scenario.faults.iter().any(is_fault).then(|| format!("{id} has a fault")));
         if link.picture.unwrap_or(suited_to(&run)) != Diagram::Steps {
             continue;

@@ -83,7 +83,7 @@ fn outcome(run: &Run, edition: Edition) -> Markup {
 fn lead(page: &Page, run: &Run) -> Markup {
     let edition = page.edition;
     let figures = if ends_in_outcome(run) { Vec::new() } else { answering(run) };
-    let chapter = subject_of(page.listed.entry.id).and_then(|(_, subject)| subject.chapter());
+    let chapter = subject_of(page.listed.scenario_spec.id).and_then(|(_, subject)| subject.chapter());
     html! {
         div.lead {
             h1.question { (page.question) }
@@ -107,13 +107,13 @@ fn chips(run: &Run, edition: Edition) -> Markup {
     let chip = |class: &str, line: &Line, is_upcoming: bool| {
         let (tone, detail) = line.detail(run, is_upcoming);
         html! {
-            div.(class).(tone) { span.glyph {} span { (edition.words(line.says)) } small { (edition.words(&detail)) } }
+            div.(class).(tone) { span.glyph {} span { (edition.words(line.text)) } small { (edition.words(&detail)) } }
         }
     };
     html! {
         div.verdict-row {
             (chip("verdict-line", &asked, false))
-            @if let Some(also) = also { (chip("verdict-also", &also, opening_event(run) < decided_at(run, also.judged))) }
+            @if let Some(also) = also { (chip("verdict-also", &also, opening_event(run) < decided_at(run, also.result))) }
             @if more > 0 { span.quiet.verdict-more { (edition.words(&further_failures(more))) } }
         }
     }

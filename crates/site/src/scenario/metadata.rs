@@ -12,7 +12,7 @@ const FRAME: (u32, u32) = (720, 480);
 
 pub(super) fn head(page: &Page) -> Markup {
     let Page { listed, edition, question, answer, base, card } = page;
-    let id = listed.entry.id;
+    let id = listed.scenario_spec.id;
     let up = edition.up();
     let english = base.as_ref().map(|base| format!("{base}{SCENARIOS}/{id}/"));
     let own = english.as_ref().map(|english| format!("{english}{}", edition.under));
@@ -77,7 +77,7 @@ fn json_ld(data: &Value) -> Markup {
 /// The oEmbed response for the page.
 pub(super) fn oembed(page: &Page, base: &str) -> Value {
     let (width, height) = FRAME;
-    let link = format!("{base}#1/{}?t=0us&lang={}&embed=1", page.listed.entry.id, page.edition.code());
+    let link = format!("{base}#1/{}?t=0us&lang={}&embed=1", page.listed.scenario_spec.id, page.edition.code());
     let frame = html! { iframe title=(page.question) width=(width) height=(height) src=(link) {} };
     json!({
         "version": "1.0",

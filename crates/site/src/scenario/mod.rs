@@ -27,7 +27,7 @@ pub(crate) fn files(
     folder: &Path,
     base: Option<&str>,
 ) -> Result<Vec<(String, String)>, Failure> {
-    let id = listed.entry.id;
+    let id = listed.scenario_spec.id;
     let mut files = Vec::new();
     for edition in EDITIONS {
         let own = format!("{SCENARIOS}/{id}/{}", edition.under);

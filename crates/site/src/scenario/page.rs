@@ -17,8 +17,8 @@ pub(super) struct Page {
 
 impl Page {
     pub fn new(listed: Listed, edition: Edition, base: Option<&str>, card: Option<String>) -> Page {
-        let question = edition.words(&listed.entry.question);
-        let answer = edition.words(&listed.entry.answer);
+        let question = edition.words(&listed.scenario_spec.question);
+        let answer = edition.words(&listed.scenario_spec.answer);
         Page { listed, edition, question, answer, base: base.map(str::to_owned), card }
     }
 }

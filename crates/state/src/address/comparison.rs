@@ -18,7 +18,7 @@ pub(super) fn find(address: &str, id: &str) -> Result<ComparisonHandle, Box<Pars
         part: id.chars().take(60).collect(),
         range: start..start + id.len(),
         what: Text::new("unknown comparison", "未知的对比项"),
-        mend: say!("Expected one of: {known}", "可选值：{known}"),
+        fix: say!("Expected one of: {known}", "可选值：{known}"),
         instead: None,
         nearest: None,
     }))

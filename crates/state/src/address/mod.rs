@@ -69,10 +69,10 @@ pub fn first(text: &str, Browser { language, theme, still, framed }: Browser) ->
         frame: Default::default(),
         picture: None,
         preferred_picture: None,
-        place: Route::Front,
-        bench: PlayerState::open(listed.scenario(), Some(ScenarioHandle(listed.entry))),
+        route: Route::Front,
+        player: PlayerState::open(listed.scenario(), Some(ScenarioHandle(listed.scenario_spec))),
         unfolded: Default::default(),
-        saying: Default::default(),
+        announcement: Default::default(),
         says_when_shown: false,
         inquiry: None,
         strip: None,
@@ -107,7 +107,7 @@ pub fn visit(state: &State, text: &str) -> State {
     if matches!(path, "" | "1" | FRONT) {
         if stays_embedded(state) || has_embed_flag(query) {
             // An embed shows a run, never the table of contents.
-            return visit(state, &format!("{FRONT}{}?{query}", opening().entry.id));
+            return visit(state, &format!("{FRONT}{}?{query}", opening().scenario_spec.id));
         }
         front(&mut next, query);
         return next;
@@ -146,9 +146,9 @@ fn show_error(next: &mut State, state: &State, text: &str, problem: ParseError) 
         return;
     }
     let query = text.split_once('?').map_or("", |(_, query)| query);
-    next.bench.playing = false;
+    next.player.playing = false;
     next.frame.embedded = stays_embedded(state) || has_embed_flag(query);
-    next.place = Route::Trouble { text: text.into(), problem: Rc::new(problem) };
+    next.route = Route::InvalidLink { text: text.into(), problem: Rc::new(problem) };
 }
 
 /// Strips what other sites appended to the address of a page without a run. Run links handle that themselves.
@@ -172,8 +172,8 @@ fn talk(next: &mut State, text: &str) {
             presenting::show(next, 0, &Default::default(), false);
         }
         Err(problem) => {
-            next.bench.playing = false;
-            next.place = Route::Trouble { text: stripped.into(), problem: Rc::new(*problem) };
+            next.player.playing = false;
+            next.route = Route::InvalidLink { text: stripped.into(), problem: Rc::new(*problem) };
         }
     }
 }
@@ -184,16 +184,16 @@ pub fn open_scene(state: &mut State, link: Link) {
     // A slide looks the same on every machine.
     let preferred = state.preferred_picture.take();
     open(state, link);
-    state.bench.history.is_demonstration = false;
+    state.player.history.is_demonstration = false;
     state.picture = Some(state.chosen_diagram());
     state.preferred_picture = preferred;
-    if state.bench.is_live() {
+    if state.player.is_live() {
         return;
     }
 
-    state.bench.playing = false;
+    state.player.playing = false;
     if at.is_none() {
-        state.bench.seek(state.bench.plays_from());
+        state.player.seek(state.player.plays_from());
     }
 }
 
@@ -223,9 +223,9 @@ fn of_design(design: &Design, embed: &str) -> String {
 /// Shows a page without a run, and pauses the current run.
 fn show(state: &mut State, query: &str, route: Route) {
     read_appearance(state, query);
-    state.bench.playing = false;
+    state.player.playing = false;
     state.frame.embedded = stays_embedded(state) || has_embed_flag(query);
-    state.place = route;
+    state.route = route;
 }
 
 /// Applies the language and theme of a query string.
@@ -254,11 +254,11 @@ fn has_embed_flag(query: &str) -> bool {
 
 fn front(state: &mut State, query: &str) {
     read_appearance(state, query);
-    if state.place != Route::Front {
-        state.place = Route::Front;
+    if state.route != Route::Front {
+        state.route = Route::Front;
         show_on_front(state, FRONT_SANDBOX);
     }
-    state.bench.history.is_demonstration = !state.bench.history.is_edited();
+    state.player.history.is_demonstration = !state.player.history.is_edited();
     state.frame = Default::default();
     state.picture = None;
     begin(state);
@@ -266,15 +266,15 @@ fn front(state: &mut State, query: &str) {
 
 /// Replaces the front page's run with a sandbox or a catalogue scenario.
 pub(crate) fn show_on_front(state: &mut State, id: &str) {
-    if let Some(listed) = CATALOGUE.find(id).filter(|_| state.place == Route::Front) {
-        state.bench = PlayerState::open(listed.scenario(), Some(ScenarioHandle(listed.entry)));
-        state.bench.rest();
+    if let Some(listed) = CATALOGUE.find(id).filter(|_| state.route == Route::Front) {
+        state.player = PlayerState::open(listed.scenario(), Some(ScenarioHandle(listed.scenario_spec)));
+        state.player.rest();
     }
 }
 
 /// Rests on the decisive event. Live, an embed and a link that names a range play from the start instead.
 fn begin(state: &mut State) {
-    let player = &mut state.bench;
+    let player = &mut state.player;
     let plays = player.is_live() || state.frame.embedded || player.range != link::Range::default();
     if plays && !state.still {
         player.seek(player.plays_from());
@@ -302,9 +302,9 @@ fn open(state: &mut State, mut link: Link) {
         link.picture.get_or_insert(Diagram::Live);
     }
 
-    let shown = &state.bench.run.scenario;
+    let shown = &state.player.run.scenario;
     let is_same_figure = *shown == link.scenario && shown.values.figure_edits() == link.scenario.values.figure_edits();
-    let same_run = state.place == Route::Scenario && is_same_figure && link.beside.is_none();
+    let same_run = state.route == Route::Scenario && is_same_figure && link.beside.is_none();
     let is_embed = stays_embedded(state);
     set_appearance(state, link.language, link.theme);
     if is_embed && same_run {
@@ -324,7 +324,7 @@ fn open(state: &mut State, mut link: Link) {
     state.picture = link.picture.or(state.picture.filter(|_| is_embed && !link.scenario.values.is_sandbox()));
     state.has_draft_error = link.view.iter().any(|key| key == DRAFT);
     let warning = link.warning();
-    let mut player = PlayerState::open(link.scenario.clone(), link.entry.map(ScenarioHandle));
+    let mut player = PlayerState::open(link.scenario.clone(), link.scenario_spec.map(ScenarioHandle));
     player.as_written = link.is_as_written(CATALOGUE);
     if !player.is_sandbox() {
         player.suited_picture = suited_to(&player.run);
@@ -343,30 +343,30 @@ fn open(state: &mut State, mut link: Link) {
     if state.frame.is_lesson {
         player.unfolded = Some(Shared::new(player.run.outline().as_lesson(&player.run)));
     }
-    state.bench = player;
-    state.place = Route::Scenario;
-    if let Some(other) = state.bench.compared.as_ref().filter(|_| state.is_one_of_two()) {
-        state.bench.unfolded = Some(Shared::new(state.bench.outline().with_columns_of(&state.bench.run, other)));
+    state.player = player;
+    state.route = Route::Scenario;
+    if let Some(other) = state.player.compared.as_ref().filter(|_| state.is_one_of_two()) {
+        state.player.unfolded = Some(Shared::new(state.player.outline().with_columns_of(&state.player.run, other)));
     }
     state.follow_picture();
     match link.at {
         _ if state.frame.reveals => {
-            state.bench.touched = true;
-            state.bench.seek(state.bench.outline().steps.first().copied().unwrap_or(0));
+            state.player.touched = true;
+            state.player.seek(state.player.outline().steps.first().copied().unwrap_or(0));
         }
-        Some(at) => state.bench.pause_at(at),
+        Some(at) => state.player.pause_at(at),
         None => begin(state),
     }
-    state.bench.history.is_demonstration = opens_in_first_try(state, &link);
+    state.player.history.is_demonstration = opens_in_first_try(state, &link);
     if state.default_search().is_some() {
         state.inquiry = None;
     }
     let may_search = !state.frame.embedded
         && !state.frame.read_only
         && link.scenario.schedule.is_none()
-        && !state.bench.is_sandbox();
+        && !state.player.is_sandbox();
     if may_search && link.view.iter().any(|key| key == SEARCH) {
-        inquiry::begin(state, SubmittedTask::default_search(&state.bench, None));
+        inquiry::begin(state, SubmittedTask::default_search(&state.player, None));
     }
 }
 
@@ -380,21 +380,21 @@ fn latest_instant(link: &Link) -> Option<Instant> {
 fn opens_in_first_try(state: &State, link: &Link) -> bool {
     let has_view = |wanted| link.view.iter().any(|key| key == wanted);
     let is_wanted = if state.frame.embedded { has_view(link::TRIES) } else { !has_view(link::CONTROLS) };
-    let is_untouched = Guide::start(&link.scenario, 0).is_some_and(|guide| guide.leads(&state.bench.run))
+    let is_untouched = Guide::start(&link.scenario, 0).is_some_and(|guide| guide.leads(&state.player.run))
         && link.scenario.values.figure_edits().is_none()
         && link.scenario.origin.is_some_and(|origin| origin.scenario().seed == link.scenario.seed);
-    is_wanted && is_untouched && latest_instant(link).is_none() && state.bench.is_live() && !state.tries().is_empty()
+    is_wanted && is_untouched && latest_instant(link).is_none() && state.player.is_live() && !state.tries().is_empty()
 }
 
 /// The link of a sandbox as it was opened, while it shows its first try.
 pub fn of_demonstration(state: &State) -> Option<Link> {
-    let player = &state.bench;
+    let player = &state.player;
     player.history.is_demonstration.then(|| Link { scenario: (*player.author).clone(), ..link_of(state) })
 }
 
 /// Seeks within an embed's current run without recomputing it.
 fn seek_embed(state: &mut State, link: &Link) {
-    let player = &mut state.bench;
+    let player = &mut state.player;
     player.touch();
     player.range = link.play.unwrap_or_default();
     player.run_to(latest_instant(link));
@@ -419,19 +419,19 @@ pub fn of(state: &State) -> String {
         return state.talk.to_string();
     }
     let embed = if state.frame.embedded { "?embed=1" } else { "" };
-    match &state.place {
+    match &state.route {
         Route::Front => FRONT.to_owned(),
-        Route::Trouble { text, .. } => text.to_string(),
+        Route::InvalidLink { text, .. } => text.to_string(),
         Route::Comparison(comparison) => [COMPARISON, comparison.0.id, embed].concat(),
         Route::Shop(design) => of_design(design, embed),
-        Route::History(packed) => match state.place.sql_query() {
+        Route::History(packed) => match state.route.sql_query() {
             Some("") => SQL.to_owned(),
             Some(query) => [SQL, "?", query].concat(),
             None => [HISTORY, packed, embed].concat(),
         },
         Route::Scenario => {
-            let player = &state.bench;
-            if let Some(beside) = &player.beside {
+            let player = &state.player;
+            if let Some(beside) = &player.saved_run {
                 return beside.address.to_string();
             }
             if let Some(mut link) = of_demonstration(state) {
@@ -464,22 +464,22 @@ pub fn of(state: &State) -> String {
 /// Sets [`State::has_draft_error`], also in the address that stands while a counterexample is shown.
 pub(crate) fn set_draft_error(state: &mut State, has_error: bool) {
     state.has_draft_error = has_error;
-    if let Some(saved) = &state.bench.beside
+    if let Some(saved) = &state.player.saved_run
         && let Ok(mut link) = Link::read(&saved.address, CATALOGUE)
     {
         link.view.retain(|key| key != DRAFT);
         link.view.extend(has_error.then(|| DRAFT.to_owned()));
         let mut saved = SavedRun::clone(saved);
         saved.address = link.to_string().into();
-        state.bench.beside = Some(Shared::new(saved));
+        state.player.saved_run = Some(Shared::new(saved));
     }
 }
 
 /// The link of the run on the screen, as it is shown.
 fn link_of(state: &State) -> Link {
-    let player = &state.bench;
+    let player = &state.player;
     let mut link = Link::of(player.run.scenario.clone());
-    link.entry = player.entry.map(|spec| spec.0);
+    link.scenario_spec = player.scenario_spec.map(|spec| spec.0);
     link.view = player.section.iter().map(|section| section.key().to_owned()).collect();
     let compared = player.compared.iter();
     if player.has_settings {
@@ -488,7 +488,7 @@ fn link_of(state: &State) -> Link {
         link.compare = compared.map(|run| run.scenario.protocol).collect()
     }
     // The recipient of a counterexample has no run of their own to compare it with.
-    if player.beside.is_some() && state.chosen_diagram() == Diagram::Pair {
+    if player.saved_run.is_some() && state.chosen_diagram() == Diagram::Pair {
         let is_implied = |other: &&Run| player.run.counterpart().is_some_and(|it| it.scenario == other.scenario);
         link.beside = player.other_run().filter(|other| !is_implied(other)).map(|other| other.scenario.clone());
     }
@@ -504,28 +504,29 @@ fn link_of(state: &State) -> Link {
 
 /// The link reported to the host page: the current run and position, without embed flags.
 pub fn here(state: &State) -> String {
-    if state.place != Route::Scenario {
+    if state.route != Route::Scenario {
         return of(state);
     }
-    Link { at: Some(state.bench.position()), ..link_of(state).unframed() }.to_string()
+    Link { at: Some(state.player.position()), ..link_of(state).unframed() }.to_string()
 }
 
 /// The link from an embed to the full page. It names the language unless that is the browser's `usual` one.
 pub fn full_page_link(state: &State, usual: Language) -> String {
-    let at = state.bench.touched.then(|| state.bench.position());
+    let at = state.player.touched.then(|| state.player.position());
     let language = Some(state.language).filter(|language| *language != usual);
     let link = Link { language, ..link_of(state).unframed() };
-    link.sharing(&state.bench.run, at).fragment()
+    link.sharing(&state.player.run, at).fragment()
 }
 
 /// The link to share, with the run's digest and optionally the playhead's position.
 pub fn to_share(state: &State, from_here: bool) -> Link {
-    let at = from_here.then(|| state.bench.position());
+    let at = from_here.then(|| state.player.position());
     let mut link = Link { picture: Some(state.chosen_diagram()), ..link_of(state) };
 
     // The recipient gets the same verdicts by running the same search. A counterexample, or its replay under a fix, is
     // shared as a plain run.
-    let search = state.default_search().filter(|it| state.bench.beside.is_none() && it.asked.scenario == link.scenario);
+    let search =
+        state.default_search().filter(|it| state.player.saved_run.is_none() && it.asked.scenario == link.scenario);
     link.view.extend(search.map(|_| SEARCH.to_owned()));
-    link.sharing(&state.bench.run, at).unframed()
+    link.sharing(&state.player.run, at).unframed()
 }

@@ -30,7 +30,7 @@ const FAULTS_MIN: usize = 2;
 
 /// The actions that apply at the playhead, and those already applied. Both follow from the run, not from how the user got there.
 pub fn offers(player: &PlayerState, trials: &[Trial]) -> Vec<Offer> {
-    let suggestions = player.entry.map_or(&[][..], |spec| spec.0.suggestions);
+    let suggestions = player.scenario_spec.map_or(&[][..], |spec| spec.0.suggestions);
     let mut offers: Vec<Offer> = Vec::new();
     for (suggestion, trial) in suggestions.iter().zip(trials) {
         let change = open_change(player, now(player), suggestion).filter(|_| trial.applies);
@@ -75,7 +75,7 @@ pub(super) fn is_applied(player: &PlayerState, suggestion: &Suggestion) -> bool 
     let faults = |texts: &[&str]| texts.iter().filter_map(|text| notation.fault(text).ok()).collect::<Vec<_>>();
     match suggestion.change {
         SuggestedChange::Fault(text) => {
-            let own = faults(player.entry.map_or(&[], |spec| spec.0.faults));
+            let own = faults(player.scenario_spec.map_or(&[], |spec| spec.0.faults));
             let mut added = scenario.faults.iter().enumerate().filter(|(_, fault)| !own.contains(fault));
             added.any(|(index, _)| suggested::is_instance(run, text, index))
         }
@@ -106,7 +106,7 @@ fn is_same(one: &ScenarioEdit, other: &ScenarioEdit) -> bool {
 /// The instant that `now` means in a suggested fault. A failing run rests on its decisive event, which is often the crash itself, so
 /// there it means the instant by which the consequences have played out.
 pub fn suggested_at(run: &Run, playhead: EventIndex) -> Instant {
-    match run.beats.last() {
+    match run.key_events.last() {
         _ if playhead != run.story().decisive || run.story().note.is_none() => run.trace.event(playhead).at,
         Some(last) => run.trace.event(last.event).at,
         None => run.trace.end(),
@@ -150,7 +150,7 @@ fn default_faults(player: &PlayerState) -> Vec<Verb> {
     let at = player.at();
     if let Some(node) = next {
         let name = topology.display_name(node);
-        let crash = Fault::Crash { node, place: InjectionPoint::At(at) };
+        let crash = Fault::Crash { node, injection_point: InjectionPoint::At(at) };
         verbs.push(Verb { name: say!("Crash {name}", "让{name:#}宕机"), change: ScenarioEdit::Add(vec![crash]) });
     }
     let in_flight = next_to_arrive(player);

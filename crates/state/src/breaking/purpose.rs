@@ -70,7 +70,7 @@ thread_local! {
 /// The trials of the suggestions, as far as they are known without a run. They may be presumed, or out of date: see
 /// [`is_current`].
 pub fn known(player: &PlayerState) -> Option<Rc<[Trial]>> {
-    let Some(spec) = player.entry else { return Some(Rc::from([])) };
+    let Some(spec) = player.scenario_spec else { return Some(Rc::from([])) };
     let known = CACHE.with_borrow(|known| Some(known.as_ref().filter(|known| known.entry == spec)?.trials.clone()));
     // A restart is nearly always a fix. Presuming so lets the list appear with the page instead of moving it later.
     let presumed = |suggestion: &Suggestion| {
@@ -86,19 +86,19 @@ pub fn known(player: &PlayerState) -> Option<Rc<[Trial]>> {
 
 /// Whether the purposes in [`known`] are those of the run on screen.
 pub fn is_tried(player: &PlayerState) -> bool {
-    player.entry.is_none() || tried_at(player).is_some()
+    player.scenario_spec.is_none() || tried_at(player).is_some()
 }
 
 /// Whether [`known`] is up to date for the run on screen and its playhead. Playback does not wait for trials.
 pub fn is_current(player: &PlayerState) -> bool {
-    let Some(spec) = player.entry else { return true };
+    let Some(spec) = player.scenario_spec else { return true };
     let follows_playhead = !player.playing && spec.0.suggestions.iter().any(depends_on_playhead);
     tried_at(player).is_some_and(|then| !follows_playhead || then == now(player))
 }
 
 /// What `now` meant when the suggestions were tried on the run on screen, if they have been.
 fn tried_at(player: &PlayerState) -> Option<Instant> {
-    let fits = |known: &&Cached| Some(known.entry) == player.entry && known.scenario == player.run.scenario;
+    let fits = |known: &&Cached| Some(known.entry) == player.scenario_spec && known.scenario == player.run.scenario;
     CACHE.with_borrow(|known| Some(known.as_ref().filter(fits)?.now))
 }
 
@@ -108,7 +108,7 @@ fn depends_on_playhead(suggestion: &Suggestion) -> bool {
 
 /// Tries the suggestions on the run on screen.
 pub fn find_out(player: &PlayerState) {
-    let Some(entry) = player.entry else { return };
+    let Some(entry) = player.scenario_spec else { return };
     let now = now(player);
     let earlier = known(player).filter(|_| is_tried(player));
     let trials = entry.0.suggestions.iter().enumerate().map(|(index, suggestion)| match &earlier {

@@ -27,7 +27,7 @@ impl Verb {
         let ScenarioEdit::Add(faults) = &self.change else { return true };
         match faults.first() {
             Some(Fault::Partition { one_way, .. }) => !one_way,
-            Some(Fault::Intervention { key, .. }) => *key != STALL,
+            Some(Fault::CustomFault { key, .. }) => *key != STALL,
             Some(
                 Fault::PowerLoss { .. }
                 | Fault::SlowLink { .. }
@@ -139,27 +139,30 @@ fn of_node(
     let mut verbs = removals(player, |fault| fault.node() == Some(node));
     // An outage with a duration ends in a restart.
     let down = |outage: Fault, lasting: Option<Span>| {
-        let restart = lasting.map(|lasting| Fault::Restart { node, place: InjectionPoint::At(at + lasting) });
+        let restart = lasting.map(|lasting| Fault::Restart { node, injection_point: InjectionPoint::At(at + lasting) });
         ScenarioEdit::Add([outage].into_iter().chain(restart).collect())
     };
     if is_down {
-        verbs.insert(0, verb(Text::new("Restart", "重启"), Fault::Restart { node, place: InjectionPoint::At(at) }));
+        verbs.insert(
+            0,
+            verb(Text::new("Restart", "重启"), Fault::Restart { node, injection_point: InjectionPoint::At(at) }),
+        );
     } else {
-        let crash = |name, lasting| Verb { name, change: down(Fault::Crash { node, place: point }, lasting) };
+        let crash = |name, lasting| Verb { name, change: down(Fault::Crash { node, injection_point: point }, lasting) };
         verbs.push(crash(Text::new("Crash", "宕机"), lasting));
         if lasting.is_none() {
             let outage = durations(player)[DURATIONS - 2];
             let duration = span(outage);
             verbs.push(crash(say!("Crash, restart after {duration}", "宕机，{duration} 后重启"), Some(outage)));
         }
-        let power_loss = Fault::PowerLoss { node, place: point, kept: 0 };
+        let power_loss = Fault::PowerLoss { node, injection_point: point, kept: 0 };
         verbs.push(Verb { name: Text::new("Power loss", "断电"), change: down(power_loss, lasting) });
         // An endless pause would be a crash, so use the longest duration instead.
         let paused = lasting.unwrap_or(durations(player)[DURATIONS - 1]);
         let duration = span(paused);
         verbs.push(verb(
             say!("Pause for {duration}", "停顿 {duration}（如 GC）"),
-            Fault::Pause { node, place: point, lasting: paused },
+            Fault::Pause { node, injection_point: point, lasting: paused },
         ));
     }
     let groups = vec![vec![node], others.clone()];
@@ -213,7 +216,7 @@ fn disk_verbs(
     point: InjectionPoint,
     ends: Option<Instant>,
 ) -> impl Iterator<Item = Verb> {
-    let fault = move |key, point| Fault::Intervention { node, place: point, key, arguments: Vec::new() };
+    let fault = move |key, point| Fault::CustomFault { node, injection_point: point, key, arguments: Vec::new() };
     let is_stall = |known: &Fault| known.at_point(point) == Some(fault(STALL, point));
     let has_stall = player.run.scenario.faults.iter().any(is_stall);
     let here = disk::CUSTOM_FAULTS.iter().filter(move |known| (known.applies)(node, &player.run.topology));
@@ -229,16 +232,19 @@ fn clocks(node: NodeId, point: InjectionPoint) -> Vec<Verb> {
     vec![
         verb(
             Text::new("Clock jump: +30 s", "时钟向前跳变 30 s"),
-            Fault::ClockJump { node, place: point, by_micros: by },
+            Fault::ClockJump { node, injection_point: point, by_micros: by },
         ),
-        verb(Text::new("Clock jump: −30 s", "时钟回拨 30 s"), Fault::ClockJump { node, place: point, by_micros: -by }),
+        verb(
+            Text::new("Clock jump: −30 s", "时钟回拨 30 s"),
+            Fault::ClockJump { node, injection_point: point, by_micros: -by },
+        ),
         verb(
             Text::new("Clock drift: 10% fast", "时钟漂移：快 10%"),
-            Fault::ClockRate { node, place: point, error_ppm: RATE_ERROR_PPM },
+            Fault::ClockRate { node, injection_point: point, error_ppm: RATE_ERROR_PPM },
         ),
         verb(
             Text::new("Clock drift: 10% slow", "时钟漂移：慢 10%"),
-            Fault::ClockRate { node, place: point, error_ppm: -RATE_ERROR_PPM },
+            Fault::ClockRate { node, injection_point: point, error_ppm: -RATE_ERROR_PPM },
         ),
     ]
 }
@@ -246,7 +252,7 @@ fn clocks(node: NodeId, point: InjectionPoint) -> Vec<Verb> {
 /// The protocol's own custom faults for the node, with arguments taken from the event.
 fn custom_faults(player: &PlayerState, node: NodeId, event: EventIndex, point: InjectionPoint) -> Vec<Verb> {
     let subject = subject_at(player, event).0.max(1);
-    let declared = player.run.scenario.protocol.interventions().iter();
+    let declared = player.run.scenario.protocol.custom_faults().iter();
     let here = declared.filter(|custom_fault| (custom_fault.applies)(node, &player.run.topology));
     here.map(|custom_fault| {
         let argument = |argument: &faultline_protocol::Argument| match argument.kind {
@@ -254,7 +260,10 @@ fn custom_faults(player: &PlayerState, node: NodeId, event: EventIndex, point: I
             ArgumentKind::Number => argument.minimum,
         };
         let arguments = custom_fault.arguments.iter().map(argument).collect();
-        verb(custom_fault.name.clone(), Fault::Intervention { node, place: point, key: custom_fault.key, arguments })
+        verb(
+            custom_fault.name.clone(),
+            Fault::CustomFault { node, injection_point: point, key: custom_fault.key, arguments },
+        )
     })
     .collect()
 }
@@ -279,10 +288,15 @@ pub fn of_sweep(player: &PlayerState, sweep: &Sweep) -> Vec<Verb> {
             let point = InjectionPoint::At(*from);
             let lasting = to.since(*from);
             let duration = span(lasting);
-            let down =
-                vec![Fault::Crash { node, place: point }, Fault::Restart { node, place: InjectionPoint::At(*to) }];
+            let down = vec![
+                Fault::Crash { node, injection_point: point },
+                Fault::Restart { node, injection_point: InjectionPoint::At(*to) },
+            ];
             vec![
-                verb(say!("Pause for {duration}", "停顿 {duration}"), Fault::Pause { node, place: point, lasting }),
+                verb(
+                    say!("Pause for {duration}", "停顿 {duration}"),
+                    Fault::Pause { node, injection_point: point, lasting },
+                ),
                 Verb { name: say!("Crash for {duration}", "宕机 {duration}"), change: ScenarioEdit::Add(down) },
             ]
         }

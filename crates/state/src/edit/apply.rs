@@ -8,7 +8,7 @@ use faultline_text::{Text, say};
 /// Continues playback, or jumps to the outcome under reduced motion. A finished run replays from where the edit
 /// takes effect.
 pub(crate) fn continue_playback(state: &mut State) {
-    let player = &mut state.bench;
+    let player = &mut state.player;
     // A picture-only embed has no pause button.
     if state.still || state.frame.only.is_some() {
         return player.seek(player.resting_event().min(player.plays_to()).max(player.cursor));
@@ -24,32 +24,32 @@ pub(crate) fn continue_playback(state: &mut State) {
 /// Applies an edit and reruns the scenario. A named suggestion has its own undo
 /// button, so it gets no toast. Returns whether the edit was valid.
 pub(crate) fn change(state: &mut State, change: &ScenarioEdit, name: Option<Text>) -> bool {
-    match edit(&state.bench.run, change) {
+    match edit(&state.player.run, change) {
         Err(why) => {
             state.notify(why);
             return false;
         }
         Ok(Edited { scenario, what, keeps_past }) => {
             // An edit on the front page continues on the scenario's page.
-            if state.place == Route::Front {
-                state.place = Route::Scenario;
+            if state.route == Route::Front {
+                state.route = Route::Scenario;
                 state.visits += 1;
             }
             let past = state.past(name.clone().unwrap_or_else(|| what.clone()));
-            let cursor = state.bench.cursor;
+            let cursor = state.player.cursor;
             let at = past.at;
-            state.bench.history.edited(past);
+            state.player.history.edited(past);
             let run = partial_run::begin(scenario);
-            state.bench.install(run, |new, old| {
+            state.player.install(run, |new, old| {
                 if keeps_past { playhead::after_edit(old, new, cursor) } else { playhead::at_instant(new, at) }
             });
             let new_verdict =
-                state.bench.before.as_ref().and_then(|before| playhead::edit_notice(before, &state.bench.run));
+                state.player.before.as_ref().and_then(|before| playhead::edit_notice(before, &state.player.run));
             state.say(match new_verdict.filter(|_| name.is_none()) {
                 Some(notice) => say!("{what}. {notice}.", "{}。{}。", what.zh, notice.zh),
                 None => what,
             });
-            state.saying.notice = name.is_none();
+            state.announcement.notice = name.is_none();
         }
     }
     true
@@ -58,15 +58,15 @@ pub(crate) fn change(state: &mut State, change: &ScenarioEdit, name: Option<Text
 /// Undoes or redoes an edit, and restores its playhead.
 pub(crate) fn undo_or_redo(state: &mut State, forward: bool) {
     let now = state.past(Text::same(""));
-    let history = &mut state.bench.history;
+    let history = &mut state.player.history;
     let past = if forward { history.redo(now) } else { history.undo(now) };
     let Some(past) = past else {
         return state.notify(if forward { words::NOTHING_TO_REDO } else { words::NOTHING_TO_UNDO });
     };
     let run = partial_run::begin(past.scenario);
-    state.bench.install(run, |new, _| playhead::at_event(new, past.event, past.at));
+    state.player.install(run, |new, _| playhead::at_event(new, past.event, past.at));
     // Without its change, a pair would show some other comparison.
-    if state.picture == Some(Diagram::Pair) && !state.bench.has_pair() {
+    if state.picture == Some(Diagram::Pair) && !state.player.has_pair() {
         state.picture = None;
         state.follow_picture();
     }

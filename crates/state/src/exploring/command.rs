@@ -49,10 +49,10 @@ pub fn changes_nothing(state: &State, command: &Command) -> bool {
         Command::Stop => inquiry::in_progress(state).is_none(),
         Command::CloseStrip => state.strip.is_none(),
         // An overlay is closed first.
-        Command::Return => state.bench.beside.is_none() || state.help,
+        Command::Return => state.player.saved_run.is_none() || state.help,
         Command::ShowResult(shows) => state.default_search().is_none_or(|it| !it.is_in_front && !shows),
         Command::CloseResult => state.default_search().is_none(),
-        Command::Keep | Command::Compare(_) => state.bench.beside.is_none(),
+        Command::Keep | Command::Compare(_) => state.player.saved_run.is_none(),
     }
 }
 

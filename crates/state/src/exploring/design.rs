@@ -21,7 +21,7 @@ const FAULT_AVOIDED: Text = Text::new(
 
 /// The user's own run, and the catalogue scenario that it began as.
 pub fn own_run(player: &PlayerState) -> (&Run, Option<ScenarioHandle>) {
-    player.beside.as_ref().map_or((&player.run, player.entry), |saved| (&saved.run, saved.entry))
+    player.saved_run.as_ref().map_or((&player.run, player.scenario_spec), |saved| (&saved.run, saved.entry))
 }
 
 /// What a fix applies to. A counterexample's faults were placed for the old design, so they go even if it was kept.
@@ -52,18 +52,18 @@ pub(crate) fn prepare(state: &mut State, action: &Action) -> Option<Shared<Run>>
 
 /// Returns it, if only its faults distinguish it from the design.
 fn drop_counterexample(state: &mut State) -> Option<Shared<Run>> {
-    let shown = state.bench.run.clone();
-    if state.bench.beside.as_ref().is_some_and(|saved| saved.is_compared) {
+    let shown = state.player.run.clone();
+    if state.player.saved_run.as_ref().is_some_and(|saved| saved.is_compared) {
         state.picture = Some(Diagram::Pair);
     }
     saved_run::leave(state);
 
-    let design = searched_design(state).cloned().unwrap_or_else(|| without_counterexample(&state.bench));
+    let design = searched_design(state).cloned().unwrap_or_else(|| without_counterexample(&state.player));
     let Scenario { values, seed, schedule, faults, .. } = &shown.scenario;
     let is_replayable =
         (values, *seed) == (&design.values, design.seed) && schedule.is_none() && *faults != design.faults;
 
-    let player = &mut state.bench;
+    let player = &mut state.player;
     player.kept.clear();
     if design != player.run.scenario {
         player.replace_run(partial_run::begin(design));
@@ -75,8 +75,8 @@ fn drop_counterexample(state: &mut State) -> Option<Shared<Run>> {
 /// Shows the changed design under the faults of its last counterexample, so that the user sees whether it survives them.
 /// A fault that can no longer trigger is left out.
 pub(crate) fn replay(state: &mut State, counterexample: &Run) {
-    let design = state.bench.run.scenario.clone();
-    let mut added = carried_faults(counterexample, &state.bench.run.topology);
+    let design = state.player.run.scenario.clone();
+    let mut added = carried_faults(counterexample, &state.player.run.topology);
     added.retain(|fault| !design.faults.contains(fault));
 
     let until = design.until.max(counterexample.scenario.until);
@@ -91,7 +91,7 @@ pub(crate) fn replay(state: &mut State, counterexample: &Run) {
         return;
     }
 
-    let player = &mut state.bench;
+    let player = &mut state.player;
     let before = player.before.take();
     player.kept = kept.to_vec();
     player.replace_run(run.clone());
@@ -107,8 +107,8 @@ pub(crate) fn replay(state: &mut State, counterexample: &Run) {
 /// What the default search is about, if the user's run is that design's [`replay`].
 pub(crate) fn searched_design(state: &State) -> Option<&Scenario> {
     let search = state.default_search()?;
-    let player = &state.bench;
-    let is_unchanged = player.beside.is_some() || player.run == search.run;
+    let player = &state.player;
+    let is_unchanged = player.saved_run.is_some() || player.run == search.run;
 
     let searched = &search.asked.scenario;
     let design = Scenario { until: searched.until, ..without_counterexample(player) };
@@ -119,9 +119,9 @@ pub(crate) fn searched_design(state: &State) -> Option<&Scenario> {
 pub(crate) fn search_again(state: &mut State) {
     let Some(old) = state.default_search().cloned() else { return };
     let searched = &old.asked.scenario;
-    let design = &own_run(&state.bench).0.scenario;
+    let design = &own_run(&state.player).0.scenario;
     // A search places faults in time, which an interleaving does not have.
-    if state.place != Route::Scenario || design.schedule.is_some() {
+    if state.route != Route::Scenario || design.schedule.is_some() {
         state.inquiry = None;
         return;
     }
@@ -133,15 +133,15 @@ pub(crate) fn search_again(state: &mut State) {
         && (&searched.values, searched.seed, &searched.assumed) == (&design.values, design.seed, &design.assumed);
     if !is_same_design {
         drop_avoided_faults(state);
-        state.bench.rest();
+        state.player.rest();
     }
     let trigger = if is_same_design { Trigger::FaultEdit } else { Trigger::DesignEdit };
-    inquiry::start(state, SubmittedTask::default_search(&state.bench, None), trigger, old.is_in_front);
+    inquiry::start(state, SubmittedTask::default_search(&state.player, None), trigger, old.is_in_front);
 }
 
 /// A search of a run whose own faults never trigger checks nothing, and a fix often removes the event that one waits for.
 fn drop_avoided_faults(state: &mut State) {
-    let player = &mut state.bench;
+    let player = &mut state.player;
     let had_none = player.before.as_ref().is_some_and(|before| untriggered(before).next().is_none());
     if let Some(run) = without_untriggered(&player.run).filter(|_| had_none) {
         player.replace_run(run);

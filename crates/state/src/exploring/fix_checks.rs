@@ -60,7 +60,7 @@ impl Fixes {
     /// The status of a property's fix, given the phase of the user's search.
     pub fn status(&self, property: &str, phase: SearchPhase) -> FixStatus {
         let Some(offer) = self.offer(property) else { return FixStatus::NotChecked };
-        let will_check = !offer.is_settled && matches!(phase, SearchPhase::UnderWay | SearchPhase::Answered);
+        let will_check = !offer.is_settled && matches!(phase, SearchPhase::InProgress | SearchPhase::Answered);
         if will_check { FixStatus::Checking } else { offer.status }
     }
 
@@ -113,7 +113,7 @@ pub(super) fn hear(state: &mut State, answer: TaskResult, done: bool) {
 /// Starts the first check, if the user's search has answered.
 pub(super) fn begin(state: &mut State) {
     let Some(inquiry) = state.default_search() else { return };
-    if inquiry.course == SearchPhase::Answered && inquiry.fixes.check.is_none() {
+    if inquiry.phase == SearchPhase::Answered && inquiry.fixes.check.is_none() {
         let mut fixes = inquiry.fixes.clone();
         fixes.check = next_check(state, inquiry, &mut fixes);
         store(state, fixes);
@@ -135,7 +135,7 @@ fn store(state: &mut State, fixes: Fixes) {
 
 fn next_check(state: &State, inquiry: &Inquiry, fixes: &mut Fixes) -> Option<Check> {
     // The fix on the button goes first.
-    let shown = state.bench.run.asked().map(|result| result.property.id);
+    let shown = state.player.run.asked().map(|result| result.property.id);
     let shown = inquiry.fix(shown).map(|fix| fix.property);
 
     loop {

@@ -79,8 +79,8 @@ impl Candidates {
         let property = counterexample.property.id;
         let scenario = &run.scenario;
         let parameters = scenario.protocol.parameters();
-        let own = counterexample.entry.map_or(&[][..], |spec| spec.0.suggestions);
-        let all = CATALOGUE.scenarios_in(scenario.protocol).flat_map(|listed| listed.entry.suggestions);
+        let own = counterexample.scenario_spec.map_or(&[][..], |spec| spec.0.suggestions);
+        let all = CATALOGUE.scenarios_in(scenario.protocol).flat_map(|listed| listed.scenario_spec.suggestions);
 
         let mut remaining = Vec::new();
         remaining.extend(parameters.iter().filter_map(|parameter| remedy(scenario, parameter, property)));
@@ -160,7 +160,7 @@ impl Candidates {
             }
             Source::Alternative if run.scenario.own_source().is_some() => true,
             Source::Alternative => scenarios().any(|listed| {
-                let mut suggestions = listed.entry.suggestions.iter();
+                let mut suggestions = listed.scenario_spec.suggestions.iter();
                 suggestions.any(|it| {
                     matches!(it.change, SuggestedChange::Parameter(key, _) if key == candidate.setting.0)
                         && fixes_scenario(listed, it, &|_| true)
@@ -221,7 +221,7 @@ fn setting_of(run: &Run, suggestion: &Suggestion) -> Option<ScenarioEdit> {
 
 /// Whether a scenario violates a wanted property, and lists this suggestion, which makes it hold.
 fn fixes_scenario(listed: Listed, suggestion: &Suggestion, is_wanted: &dyn Fn(&str) -> bool) -> bool {
-    if listed.entry.suggestions.iter().all(|it| it.name != suggestion.name) {
+    if listed.scenario_spec.suggestions.iter().all(|it| it.name != suggestion.name) {
         return false;
     }
 

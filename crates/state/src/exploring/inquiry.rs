@@ -27,8 +27,7 @@ pub struct SubmittedTask {
     /// Faults are added only after this instant.
     pub from: Option<Instant>,
     /// The current catalogue scenario; a counterexample keeps its question.
-    #[doc(alias = "scenario_spec")]
-    pub entry: Option<ScenarioHandle>,
+    pub scenario_spec: Option<ScenarioHandle>,
     /// The deliberate mistake that is switched on for the search: its parameter and its value.
     pub mistake: Option<(&'static str, &'static str)>,
 }
@@ -37,8 +36,7 @@ pub struct SubmittedTask {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SearchPhase {
     /// In progress.
-    #[doc(alias = "InProgress")]
-    UnderWay,
+    InProgress,
     Answered,
     /// Cancelled by the user.
     Stopped,
@@ -65,8 +63,7 @@ pub struct Inquiry {
     /// The run on screen when the search started.
     pub run: Shared<Run>,
     /// The phase.
-    #[doc(alias = "phase")]
-    pub course: SearchPhase,
+    pub phase: SearchPhase,
     /// The latest report, if any.
     pub answer: Option<TaskResult>,
     /// Elapsed wall-clock time.
@@ -86,9 +83,12 @@ impl SubmittedTask {
 
     /// A task about the user's own run.
     pub fn about(player: &PlayerState, task: impl FnOnce(&Link) -> Task) -> SubmittedTask {
-        let (Run { scenario, .. }, entry) = design::own_run(player);
-        let task = task(&Link { entry: entry.map(|entry| entry.0), ..Link::of(scenario.clone()) });
-        SubmittedTask { task, scenario: scenario.clone(), from: None, entry, mistake: None }
+        let (Run { scenario, .. }, scenario_spec) = design::own_run(player);
+        let task = task(&Link {
+            scenario_spec: scenario_spec.map(|scenario_spec| scenario_spec.0),
+            ..Link::of(scenario.clone())
+        });
+        SubmittedTask { task, scenario: scenario.clone(), from: None, scenario_spec, mistake: None }
     }
 
     /// The default search of the user's own run for every property, optionally only after an instant.
@@ -100,7 +100,7 @@ impl SubmittedTask {
 
 impl Inquiry {
     pub fn is_in_progress(&self) -> bool {
-        self.course == SearchPhase::UnderWay
+        self.phase == SearchPhase::InProgress
     }
 
     /// Whether it checks a fix in the background, and is not a search that the user sees.
@@ -111,7 +111,9 @@ impl Inquiry {
     /// The first counterexample. An existing violation counts only if the search switched on a mistake.
     pub fn found(&self) -> Option<&Counterexample> {
         match self.answer.as_ref()? {
-            TaskResult::Explored(search_report) if self.asked.mistake.is_some() => search_report.breaks.first(),
+            TaskResult::Explored(search_report) if self.asked.mistake.is_some() => {
+                search_report.counterexamples.first()
+            }
             TaskResult::Explored(search_report) => search_report.new_break(),
             TaskResult::Checked(search_report) => search_report.broken()?.opens.as_ref(),
             TaskResult::Searched(report) => Some(&report.headline_violation()?.run),
@@ -128,7 +130,7 @@ impl Inquiry {
 
     /// Whether a fix that [`Inquiry::fix`] returned survives the default search.
     pub fn fix_status(&self, fix: &Fix) -> FixStatus {
-        self.fixes.status(fix.property, self.course)
+        self.fixes.status(fix.property, self.phase)
     }
 
     /// The first violated property.
@@ -155,8 +157,8 @@ impl Inquiry {
 
     /// The result in a sentence; `None` while the search runs.
     pub fn said(&self) -> Option<Text> {
-        Some(match (self.course, &self.answer) {
-            (SearchPhase::UnderWay, _) => return None,
+        Some(match (self.phase, &self.answer) {
+            (SearchPhase::InProgress, _) => return None,
             (SearchPhase::Answered, Some(answer)) => self.describe_result(answer),
             (SearchPhase::Stopped, Some(TaskResult::Explored(report))) => {
                 let already = self.broken_already(report);
@@ -241,9 +243,7 @@ impl Inquiry {
         let more = |covered: u8| covered.checked_add(1).filter(|more| *more <= FAULTS_IN_ALL_MAX);
         let mut task = self.asked.task.clone();
         match (self.answer.as_ref()?, &mut task) {
-            (TaskResult::Explored(report), Task::SearchFaults(question))
-                if report.standing == SearchStatus::Covered =>
-            {
+            (TaskResult::Explored(report), Task::SearchFaults(question)) if report.status == SearchStatus::Covered => {
                 question.at_most = Some(more(report.covered?)?);
             }
             (TaskResult::Checked(report), Task::SearchOrders(question))
@@ -294,13 +294,13 @@ fn stopped(answer: &TaskResult) -> Text {
 /// Starts a search and cancels any running one. The strip and the panel each keep their own result.
 pub fn begin(state: &mut State, asked: SubmittedTask) {
     // A search from the front page continues on the scenario's page.
-    if state.place == Route::Front {
-        state.place = Route::Scenario;
+    if state.route == Route::Front {
+        state.route = Route::Scenario;
         state.visits += 1;
     }
     if !asked.is_for_strip() {
         saved_run::leave(state);
-        let player = &mut state.bench;
+        let player = &mut state.player;
         player.leave();
         if player.playing {
             player.pause();
@@ -323,8 +323,8 @@ pub(super) fn start(state: &mut State, asked: SubmittedTask, trigger: Trigger, i
     let inquiry = Inquiry {
         number,
         asked,
-        run: state.bench.run.clone(),
-        course: SearchPhase::UnderWay,
+        run: state.player.run.clone(),
+        phase: SearchPhase::InProgress,
         answer: None,
         took_micros: 0,
         trigger,
@@ -340,7 +340,7 @@ pub(super) fn bring_to_front(state: &mut State, is_in_front: bool) {
     let Some(inquiry) = state.default_search() else { return };
     state.inquiry = Some(Shared::new(Inquiry { is_in_front, ..(**inquiry).clone() }));
     if is_in_front {
-        state.bench.close_drawer();
+        state.player.close_drawer();
     }
 }
 
@@ -361,14 +361,14 @@ fn fix_check(state: &State) -> Option<&Shared<Inquiry>> {
 /// Records a report from the running search.
 pub fn hear(state: &mut State, answer: TaskResult, done: bool, took_micros: u64) {
     let Some(inquiry) = in_progress(state) else { return };
-    let phase = if done { SearchPhase::Answered } else { SearchPhase::UnderWay };
-    let mut inquiry = Inquiry { course: phase, took_micros, ..(**inquiry).clone() };
+    let phase = if done { SearchPhase::Answered } else { SearchPhase::InProgress };
+    let mut inquiry = Inquiry { phase, took_micros, ..(**inquiry).clone() };
     if let TaskResult::Searched(report) = &answer {
         for found in report.verdicts.rows.iter().filter_map(|row| row.counterexample.as_ref()) {
             if !inquiry.fixes.has(&found.property)
                 && let Some(opening) = inquiry.opening_of(found)
             {
-                inquiry.fixes.add(&opening, &state.bench.history);
+                inquiry.fixes.add(&opening, &state.player.history);
             }
         }
     }
@@ -379,7 +379,7 @@ pub fn hear(state: &mut State, answer: TaskResult, done: bool, took_micros: u64)
 /// Ends the running search without a result.
 pub fn end(state: &mut State, phase: SearchPhase) {
     let Some(inquiry) = in_progress(state) else { return };
-    let inquiry = Inquiry { course: phase, ..(**inquiry).clone() };
+    let inquiry = Inquiry { phase, ..(**inquiry).clone() };
     put(state, inquiry);
 }
 

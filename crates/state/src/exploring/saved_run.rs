@@ -48,8 +48,7 @@ impl SavedRun {
 pub struct Opening {
     pub scenario: Scenario,
     /// The scenario spec from the catalogue.
-    #[doc(alias = "scenario_spec")]
-    pub entry: Option<ScenarioHandle>,
+    pub scenario_spec: Option<ScenarioHandle>,
     pub property: &'static Property,
 }
 
@@ -78,14 +77,14 @@ impl Inquiry {
     /// One of the search's counterexamples.
     pub fn opening_of(&self, found: &Counterexample) -> Option<Opening> {
         let link = Link::read(&found.link, address::CATALOGUE).ok()?;
-        let entry = self.asked.entry.filter(|_| self.asked.mistake.is_none());
-        let scenario = Scenario { origin: entry.and(self.asked.scenario.origin), ..link.scenario };
-        Some(Opening { scenario, entry, property: self.property(&found.property)? })
+        let scenario_spec = self.asked.scenario_spec.filter(|_| self.asked.mistake.is_none());
+        let scenario = Scenario { origin: scenario_spec.and(self.asked.scenario.origin), ..link.scenario };
+        Some(Opening { scenario, scenario_spec, property: self.property(&found.property)? })
     }
 
     /// The counterexample that opens by itself. The default search does not wait for its other properties.
     pub(super) fn answering(&self) -> Option<&Counterexample> {
-        let is_over = self.course == SearchPhase::Answered;
+        let is_over = self.phase == SearchPhase::Answered;
         let Some(TaskResult::Searched(report)) = &self.answer else { return self.found().filter(|_| is_over) };
         // Every property of a user's program is part of its question.
         let is_own = is_over && self.asked.scenario.own_source().is_some() && !self.run.verdicts.iter().any(fails);
@@ -97,9 +96,9 @@ impl Inquiry {
 /// Opens a new counterexample, unless the user has moved on since starting the search.
 pub fn open_answer(state: &mut State) {
     let Some(inquiry) = state.inquiry.clone() else { return };
-    let player = &state.bench;
+    let player = &state.player;
     let is_idle = !player.playing && player.popover.is_none() && player.choosing.is_none();
-    if state.place == Route::Scenario
+    if state.route == Route::Scenario
         && player.run == inquiry.run
         && is_idle
         && let Some(opening) = inquiry.answering().and_then(|found| inquiry.opening_of(found))
@@ -112,15 +111,15 @@ pub fn open_answer(state: &mut State) {
 /// Shows a counterexample, paused at its decisive event.
 pub fn open(state: &mut State, opening: Opening) {
     let address = address::of(state).into();
-    let player = &mut state.bench;
+    let player = &mut state.player;
     let run = opening.run();
     let why = match run.asked().map(|result| &result.verdict) {
         Some(Verdict::Violated { why, .. } | Verdict::NotYet { why }) => why.clone(),
         _ => opening.property.title.clone(),
     };
-    let mut saved = player.beside.as_deref().cloned().unwrap_or_else(|| SavedRun {
+    let mut saved = player.saved_run.as_deref().cloned().unwrap_or_else(|| SavedRun {
         run: player.run.clone(),
-        entry: player.entry,
+        entry: player.scenario_spec,
         event: player.cursor,
         at: player.at(),
         touched: player.touched,
@@ -134,8 +133,8 @@ pub fn open(state: &mut State, opening: Opening) {
         saved.heading = (run.scenario.protocol.name(), None);
     }
     player.touch();
-    player.beside = Some(Shared::new(SavedRun { why: why.clone(), ..saved }));
-    player.entry = opening.entry;
+    player.saved_run = Some(Shared::new(SavedRun { why: why.clone(), ..saved }));
+    player.scenario_spec = opening.scenario_spec;
     player.replace_run(run);
     player.rest();
     state.say(say!("Counterexample: {why}", "反例：{why:#}"));
@@ -143,16 +142,16 @@ pub fn open(state: &mut State, opening: Opening) {
 
 /// Shows the counterexample in a pair, or alone.
 pub(super) fn compare(state: &mut State, is_compared: bool) {
-    let player = &mut state.bench;
-    player.beside = player.beside.as_deref().map(|saved| saved.comparing(is_compared));
+    let player = &mut state.player;
+    player.saved_run = player.saved_run.as_deref().map(|saved| saved.comparing(is_compared));
     state.picture = state.picture.filter(|picture| *picture != Diagram::Pair);
     state.follow_picture();
 }
 
 /// Makes the counterexample the user's run; undo restores the previous one.
 pub fn keep(state: &mut State) {
-    let player = &mut state.bench;
-    let Some(beside) = player.beside.take() else { return };
+    let player = &mut state.player;
+    let Some(beside) = player.saved_run.take() else { return };
     let added = (0..).zip(&player.run.scenario.faults).filter(|(index, _)| is_new(Some(&beside), &player.run, *index));
     player.kept.extend(added.map(|(_, fault)| fault.clone()));
     let scenario = beside.run.scenario.clone();
@@ -165,11 +164,11 @@ pub fn keep(state: &mut State) {
 
 /// Restores the user's run.
 pub fn leave(state: &mut State) {
-    let player = &mut state.bench;
-    let Some(beside) = player.beside.take() else { return };
+    let player = &mut state.player;
+    let Some(beside) = player.saved_run.take() else { return };
     player.touch();
     player.playing = false;
-    player.entry = beside.entry;
+    player.scenario_spec = beside.entry;
     // The worker keeps only its latest run.
     let is_remote = beside.run.is_remote();
     player.replace_run(if is_remote { partial_run::begin(beside.run.scenario.clone()) } else { beside.run.clone() });
@@ -206,7 +205,7 @@ pub fn differences(beside: &SavedRun, run: &Run) -> Vec<(Text, Option<EventIndex
         all.push((say!("Seed {seed}", "种子 {seed}"), None));
     }
     for (index, fault) in scenario.faults.iter().enumerate().filter(|(index, _)| is_new(Some(beside), run, *index)) {
-        let trigger = run.trace.struck.get(index).and_then(|steps| steps.first());
+        let trigger = run.trace.injected.get(index).and_then(|steps| steps.first());
         all.push((words.fault(fault), trigger.map(|step| run.trace.event_of(*step))));
     }
     all

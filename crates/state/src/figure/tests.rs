@@ -20,12 +20,12 @@ fn titled(link: &str) -> State {
 #[test]
 fn an_edit_is_in_the_address_and_can_be_undone() {
     let state = titled("1/2pc-coordinator-dies");
-    assert_eq!(page(&address::of(&state)).bench.title(), Text::same("Ours"));
-    assert!(state.bench.written().is_some(), "the scenario's answer still applies");
+    assert_eq!(page(&address::of(&state)).player.title(), Text::same("Ours"));
+    assert!(state.player.written().is_some(), "the scenario's answer still applies");
 
     let undone = state.after(Action::Undo).unwrap();
     assert!(!address::of(&undone).contains("figure.edits"));
-    assert_eq!(undone.after(Action::Redo).unwrap().bench.title(), Text::same("Ours"));
+    assert_eq!(undone.after(Action::Redo).unwrap().player.title(), Text::same("Ours"));
 }
 
 #[test]
@@ -33,20 +33,20 @@ fn a_name_survives_a_change_of_the_run_but_not_another_link() {
     let state = with(&page("1/2pc-coordinator-dies"), Annotation::Rename("c".into(), Text::same("Ours")));
     let other = address::CATALOGUE.protocol("3pc").unwrap();
     for change in [ScenarioEdit::Seed(9), ScenarioEdit::Remove(0), ScenarioEdit::Protocol(other)] {
-        let topology = &state.after(Action::Change(change)).unwrap().bench.run.topology;
+        let topology = &state.after(Action::Change(change)).unwrap().player.run.topology;
         assert_eq!(topology.display_name(topology.named("c").unwrap()), Text::same("Ours"));
     }
-    assert!(state.after(Action::Visit("1/2pc-all-yes".into())).unwrap().bench.run.figure_edits().is_none());
+    assert!(state.after(Action::Visit("1/2pc-all-yes".into())).unwrap().player.run.figure_edits().is_none());
 }
 
 #[test]
 fn the_address_keeps_the_edits_while_the_unedited_figure_is_shown() {
     let renamed = with(&page("1/2pc-coordinator-dies"), Annotation::Rename("c".into(), OURS));
-    let has_name = |state: &State| state.bench.run.topology.renamed.iter().any(|(_, name)| *name == OURS);
+    let has_name = |state: &State| state.player.run.topology.renamed.iter().any(|(_, name)| *name == OURS);
     let hidden = renamed.after(Action::HideEdits(true)).unwrap();
     let changed = hidden.after(Action::Change(ScenarioEdit::Seed(9))).unwrap();
     for state in [&hidden, &changed] {
-        assert!(state.bench.run.figure_edits().is_none());
+        assert!(state.player.run.figure_edits().is_none());
         assert!(has_name(&page(&address::of(state))));
         assert!(has_name(&state.after(Action::HideEdits(false)).unwrap()));
     }
@@ -59,10 +59,10 @@ fn the_address_keeps_the_edits_while_the_unedited_figure_is_shown() {
 #[test]
 fn a_failing_scenario_is_paired_with_its_fix() {
     let state = titled("1/2pc-coordinator-dies");
-    purpose::find_out(&state.bench);
-    let paired = state.after(pairing(&state.bench).expect("it has a fix")).unwrap();
+    purpose::find_out(&state.player);
+    let paired = state.after(pairing(&state.player).expect("it has a fix")).unwrap();
     assert_eq!(paired.diagram(), Diagram::Pair);
-    assert!(!fails(paired.bench.other_run().unwrap()));
+    assert!(!fails(paired.player.other_run().unwrap()));
     assert_eq!(address::of(&paired).matches("figure.edits").count(), 1);
 }
 
@@ -70,8 +70,8 @@ fn a_failing_scenario_is_paired_with_its_fix() {
 fn an_embed_that_reveals_opens_on_its_first_step() {
     for option in ["reveal=1", "view=reveal", "reveal=1&picture=timeline&t=1s"] {
         let state = page(&format!("1/2pc-coordinator-dies?embed=1&{option}"));
-        assert!(state.hides_future() && !state.bench.playing && state.diagram() == Diagram::Steps, "{option}");
-        assert_eq!(state.bench.cursor, state.bench.outline().steps[0], "{option}");
+        assert!(state.hides_future() && !state.player.playing && state.diagram() == Diagram::Steps, "{option}");
+        assert_eq!(state.player.cursor, state.player.outline().steps[0], "{option}");
         assert!(address::of(&state).contains("view=reveal"), "{option}");
     }
     assert!(!page("1/2pc-coordinator-dies?reveal=1").hides_future());
@@ -108,12 +108,12 @@ fn marks(state: &State) -> Vec<(bool, bool)> {
     };
     match resolved::of(state).pair() {
         Some(pair) => pair.sides.iter().map(|side| of_rows(&side.rows)).collect(),
-        None => vec![of_rows(&state.bench.outline().rows)],
+        None => vec![of_rows(&state.player.outline().rows)],
     }
 }
 
 fn has_headings(state: &State) -> [bool; 2] {
-    [state.bench.title() == OURS, resolved::of(state).caption() == OURS]
+    [state.player.title() == OURS, resolved::of(state).caption() == OURS]
 }
 
 #[test]
@@ -126,7 +126,7 @@ fn claims_stay_with_the_bug_when_it_is_fixed() {
 
         let fixed = page(&address::of(&fencing(&bug, "on")));
         assert_eq!((marks(&fixed), has_headings(&fixed)), (vec![(false, false)], [false; 2]));
-        assert!(fixed.bench.outline().rows.iter().all(|row| !row.is_culprit));
+        assert!(fixed.player.outline().rows.iter().all(|row| !row.is_culprit));
         let reasons: Vec<Reason> = resolved::of(&fixed).unapplied().iter().map(|it| it.reason).collect();
         assert_eq!(reasons, [Reason::OtherRun; 4]);
 
@@ -146,7 +146,7 @@ fn claims_that_were_hidden_or_reset_do_not_return_on_the_fix() {
 
     let hidden = fencing(&bug.after(Action::HideEdits(true)).unwrap(), "on");
     let reset = fencing(&bug.after(Action::Change(ScenarioEdit::Figure(None))).unwrap(), "on");
-    for fixed in [hidden.after(Action::HideEdits(false)).unwrap(), reset.after(restoring(&reset.bench)).unwrap()] {
+    for fixed in [hidden.after(Action::HideEdits(false)).unwrap(), reset.after(restoring(&reset.player)).unwrap()] {
         assert_eq!(marks(&paired(&fixed)), [(true, true), (false, false)]);
     }
 }
@@ -161,11 +161,11 @@ fn editing_the_fix_leaves_the_claims_about_the_bug() {
 
     let alone = pair.after(Action::Picture(Diagram::Steps)).unwrap();
     let has_note =
-        |state: &State| state.bench.outline().rows.iter().any(|row| row.note == Some(Text::same("Rejected")));
-    assert!(has_note(&alone) && alone.bench.title().en != "Reworded");
+        |state: &State| state.player.outline().rows.iter().any(|row| row.note == Some(Text::same("Rejected")));
+    assert!(has_note(&alone) && alone.player.title().en != "Reworded");
 
     let bug = fencing(&alone, "off");
-    assert!(!has_note(&bug) && bug.bench.title().en == "Reworded");
+    assert!(!has_note(&bug) && bug.player.title().en == "Reworded");
     assert_eq!(marks(&bug), [(true, true)]);
 }
 
@@ -192,5 +192,5 @@ fn a_claim_about_another_run_can_be_confirmed_or_discarded() {
 #[test]
 fn a_sandbox_keeps_its_title_whatever_is_played() {
     let state = titled("1/redis-lock-sandbox?view=controls");
-    assert_eq!(state.after(Action::Change(ScenarioEdit::Seed(9))).unwrap().bench.title(), OURS);
+    assert_eq!(state.after(Action::Change(ScenarioEdit::Seed(9))).unwrap().player.title(), OURS);
 }

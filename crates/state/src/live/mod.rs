@@ -49,14 +49,14 @@ pub enum Command {
 pub(crate) fn act(state: &mut State, command: Command) {
     match command {
         Command::Reach(event) => {
-            state.bench.seek(event);
-            state.bench.keep_running();
+            state.player.seek(event);
+            state.player.keep_running();
         }
-        Command::StopAt(now) => state.bench.pause_at(now.into()),
-        Command::Resume => state.bench.playing = true,
+        Command::StopAt(now) => state.player.pause_at(now.into()),
+        Command::Resume => state.player.playing = true,
         Command::Input { input, now } => apply(state, &input, now),
         Command::Demonstrate { input, now } => demonstrate(state, &input, now),
-        Command::LeaveTry => state.bench.history.is_demonstration = false,
+        Command::LeaveTry => state.player.history.is_demonstration = false,
         Command::Explain(property) => explain(state, property),
         Command::StartOver => start_over(state),
         Command::StartTry(index) => start_try(state, index),
@@ -64,8 +64,8 @@ pub(crate) fn act(state: &mut State, command: Command) {
 }
 
 fn apply(state: &mut State, input: &Input, now: Instant) {
-    let Applied { scenario, at, .. } = input.apply(&state.bench.run, now);
-    let run = match simulate(&state.bench, scenario, at) {
+    let Applied { scenario, at, .. } = input.apply(&state.player.run, now);
+    let run = match simulate(&state.player, scenario, at) {
         Ok(run) => run,
         Err(why) => return state.notify(why),
     };
@@ -74,7 +74,7 @@ fn apply(state: &mut State, input: &Input, now: Instant) {
     let past = state.past(what.clone());
     state.say(what);
 
-    let player = &mut state.bench;
+    let player = &mut state.player;
     player.history.edited(past);
     player.install(run, |new, _| new.trace.event_at(at));
     player.range.to = None;
@@ -83,11 +83,11 @@ fn apply(state: &mut State, input: &Input, now: Instant) {
 }
 
 fn demonstrate(state: &mut State, input: &Input, now: Instant) {
-    let Applied { scenario, at, .. } = input.apply(&state.bench.run, now);
+    let Applied { scenario, at, .. } = input.apply(&state.player.run, now);
     let run = Shared::new(horizon::run_beyond(scenario, at));
     let event = run.trace.event_at(at);
-    state.bench.replace_run(run);
-    state.bench.seek(event);
+    state.player.replace_run(run);
+    state.player.seek(event);
 }
 
 fn simulate(player: &PlayerState, scenario: Scenario, now: Instant) -> Result<Shared<Run>, Text> {
@@ -122,11 +122,11 @@ fn describe(run: &Run, input: &Input) -> Text {
 fn explain(state: &mut State, property: &'static str) {
     // Back returns to the sandbox.
     state.visits += 1;
-    if state.place == Route::Front {
-        state.place = Route::Scenario;
+    if state.route == Route::Front {
+        state.route = Route::Scenario;
     }
 
-    let player = &mut state.bench;
+    let player = &mut state.player;
     if player.run.asked().is_none_or(|asked| asked.property.id != property) {
         let about = Some(About::only(property));
         player.continue_in(partial_run::begin(Scenario { about, ..player.run.scenario.clone() }));
@@ -136,15 +136,15 @@ fn explain(state: &mut State, property: &'static str) {
     player.explained_at = Some(player.cursor);
     state.picture = Some(Diagram::Steps);
     state.follow_picture();
-    state.bench.rest();
+    state.player.rest();
 }
 
 fn start_over(state: &mut State) {
     if !state.frame.read_only {
-        state.put(untouched(&state.bench.author), words::START_OVER);
+        state.put(untouched(&state.player.author), words::START_OVER);
     }
 
-    let player = &mut state.bench;
+    let player = &mut state.player;
     player.history.is_demonstration = false;
     player.run_to(player.range.from.max(player.range.to));
     player.seek(player.plays_from());
@@ -152,10 +152,10 @@ fn start_over(state: &mut State) {
 }
 
 fn start_try(state: &mut State, index: usize) {
-    let Some(guide) = Guide::start(&state.bench.run.scenario, index) else { return };
+    let Some(guide) = Guide::start(&state.player.run.scenario, index) else { return };
     state.put(guide.scenario, words::START_TRY);
 
-    let player = &mut state.bench;
+    let player = &mut state.player;
     player.history.is_demonstration = false;
     player.range = Default::default();
     player.seek(player.plays_from());
@@ -177,7 +177,7 @@ impl State {
     /// The tries on offer. A talk and a bare or read-only embed have none.
     pub fn tries(&self) -> &'static [Try] {
         let has_room = self.stage.is_none() && self.frame.only.is_none();
-        let sandbox = self.bench.run.scenario.sandbox().filter(|_| has_room && !self.frame.read_only);
+        let sandbox = self.player.run.scenario.sandbox().filter(|_| has_room && !self.frame.read_only);
         sandbox.map_or(&[], |sandbox| sandbox.tries)
     }
 }

@@ -18,20 +18,20 @@ impl Page {
             link,
             Browser { language: Language::English, theme: Theme::Auto, still: false, framed: false },
         );
-        Page { playback: Playback::new(&state.bench), state }
+        Page { playback: Playback::new(&state.player), state }
     }
 
     fn act(&mut self, action: Action) -> &mut Page {
         if let Some(state) = self.state.after(action) {
             self.state = state;
-            self.playback.follow(&self.state.bench);
+            self.playback.follow(&self.state.player);
         }
         self
     }
 
     fn watch(&mut self, seconds: u32) -> &mut Page {
         for _ in 0..2 * seconds {
-            self.playback.advance(&self.state.bench, 500.0).map(|action| self.act(action));
+            self.playback.advance(&self.state.player, 500.0).map(|action| self.act(action));
         }
         self
     }
@@ -45,32 +45,32 @@ impl Page {
     }
 
     fn faults(&self) -> usize {
-        self.state.bench.run.scenario.faults.len() - self.state.bench.author.faults.len()
+        self.state.player.run.scenario.faults.len() - self.state.player.author.faults.len()
     }
 }
 
 #[test]
 fn a_sandbox_keeps_running_under_its_plain_address() {
     let mut page = Page::open("1/raft-sandbox?view=controls");
-    let planned = page.state.bench.run.len();
+    let planned = page.state.player.run.len();
     page.watch(240);
 
-    assert!(page.state.bench.playing && page.state.bench.cursor > planned);
+    assert!(page.state.player.playing && page.state.player.cursor > planned);
     assert_eq!(address::of(&page.state), "1/raft-sandbox");
 }
 
 #[test]
 fn an_input_keeps_the_past_and_its_link_replays_it() {
     let mut page = Page::open("1/raft-sandbox?view=controls");
-    let before = page.watch(3).state.bench.clone();
+    let before = page.watch(3).state.player.clone();
     page.press(0);
 
     let past = ..=before.run.trace.events[before.cursor as usize] as usize;
-    assert_eq!(page.state.bench.run.trace.steps[past], before.run.trace.steps[past]);
-    assert_eq!(page.state.bench.cursor, before.cursor + 1);
+    assert_eq!(page.state.player.run.trace.steps[past], before.run.trace.steps[past]);
+    assert_eq!(page.state.player.cursor, before.cursor + 1);
 
-    let shared = Page::open(&address::to_share(&page.state, false).to_string()).state.bench;
-    assert_eq!((shared.run.digest, shared.warning), (page.state.bench.run.digest, None));
+    let shared = Page::open(&address::to_share(&page.state, false).to_string()).state.player;
+    assert_eq!((shared.run.digest, shared.warning), (page.state.player.run.digest, None));
     assert!(shared.playing && shared.cursor < before.cursor);
 }
 
@@ -78,18 +78,18 @@ fn an_input_keeps_the_past_and_its_link_replays_it() {
 fn an_input_in_the_past_replaces_later_ones_and_undo_restores_them() {
     let mut page = Page::open("1/raft-sandbox?view=controls");
     let start = page.playback.position_ms();
-    let played = page.watch(2).press(1).watch(8).press(0).state.bench.run.digest;
+    let played = page.watch(2).press(1).watch(8).press(0).state.player.run.digest;
 
     let back = page.playback.seek(start).unwrap();
     assert_eq!(page.act(back).press(0).faults(), 1);
-    assert_eq!(page.act(Action::Undo).state.bench.run.digest, played);
+    assert_eq!(page.act(Action::Undo).state.player.run.digest, played);
     assert_eq!(page.act(Action::Live(Command::StartOver)).faults(), 0);
 }
 
 #[test]
 fn healing_ends_the_partition_at_the_playhead() {
     let mut page = Page::open("1/raft-sandbox?view=controls");
-    page.input(Input::partition(&page.state.bench.run, &[NodeId(1)])).watch(3);
+    page.input(Input::partition(&page.state.player.run, &[NodeId(1)])).watch(3);
     assert_eq!(page.playback.moment().partitions.len(), 1);
 
     page.input(page.playback.toolbar().heal.clone().and_then(|heal| heal.input));
@@ -101,21 +101,21 @@ fn a_violation_shows_only_once_it_happens_and_steps_explain_it() {
     let mut page = Page::open(address::FRONT);
     assert!(matches!(page.press(0).playback.status(), Status::Healthy));
     let Status::Violated(property) = page.watch(25).playback.status() else { panic!("the lock survives a pause") };
-    assert!(page.state.place == Route::Front);
+    assert!(page.state.route == Route::Front);
 
-    let present = page.state.bench.cursor;
+    let present = page.state.player.cursor;
     let state = &page.act(Action::Live(Command::Explain(property.id))).state;
-    assert!(state.place == Route::Scenario && state.diagram() == Diagram::Steps && state.preferred_picture.is_none());
-    assert_eq!(state.bench.run.asked().unwrap().property.id, "no-stale-write");
-    assert!(state.bench.axis.length() > 0.0);
+    assert!(state.route == Route::Scenario && state.diagram() == Diagram::Steps && state.preferred_picture.is_none());
+    assert_eq!(state.player.run.asked().unwrap().property.id, "no-stale-write");
+    assert!(state.player.axis.length() > 0.0);
 
-    assert_eq!(page.act(Action::Picture(Diagram::Live)).state.bench.cursor, present);
+    assert_eq!(page.act(Action::Picture(Diagram::Live)).state.player.cursor, present);
 }
 
 #[test]
 fn a_link_can_name_a_time_beyond_the_horizon() {
-    assert!(Page::open("1/raft-sandbox?t=8s").state.bench.at().as_micros() > 7_900_000);
-    assert!(Page::open("1/raft-sandbox?play=8s-9s").state.bench.playing);
+    assert!(Page::open("1/raft-sandbox?t=8s").state.player.at().as_micros() > 7_900_000);
+    assert!(Page::open("1/raft-sandbox?play=8s-9s").state.player.playing);
 }
 
 #[test]
@@ -123,7 +123,7 @@ fn a_sandbox_says_when_it_is_at_its_limit_and_starts_over() {
     let mut page = Page::open("1/raft-sandbox?view=controls");
     page.act(Action::Speed(Speed(u16::MAX))).watch(30);
     assert!(matches!(page.playback.status(), Status::AtLimit));
-    assert!(page.state.bench.run.len() < horizon::EVENTS_MAX + 100);
+    assert!(page.state.player.run.len() < horizon::EVENTS_MAX + 100);
     assert_eq!(page.press(0).faults(), 0);
 
     assert!(matches!(page.act(Action::Live(Command::StartOver)).playback.status(), Status::Healthy));
@@ -132,17 +132,17 @@ fn a_sandbox_says_when_it_is_at_its_limit_and_starts_over() {
 #[test]
 fn a_scenario_plays_to_its_end_and_a_link_to_its_topology_opens_live() {
     let mut page = Page::open("1/2pc-all-yes?view=topology");
-    assert!(page.state.diagram() == Diagram::Live && page.state.bench.playing && page.state.bench.section.is_none());
+    assert!(page.state.diagram() == Diagram::Live && page.state.player.playing && page.state.player.section.is_none());
 
-    let player = &page.watch(60).state.bench;
+    let player = &page.watch(60).state.player;
     assert!(!player.playing && player.cursor + 1 == player.run.len());
 }
 
 #[test]
 fn a_sandbox_is_never_searched_and_a_read_only_one_takes_no_input() {
     let state = Page::open("1/2pc-sandbox?view=search,explore").state;
-    assert!(state.inquiry.is_none() && state.bench.section.is_none());
-    assert!(Page::open("1/2pc-sandbox?compare=3pc").state.bench.compared.is_none());
+    assert!(state.inquiry.is_none() && state.player.section.is_none());
+    assert!(Page::open("1/2pc-sandbox?compare=3pc").state.player.compared.is_none());
 
     assert_eq!(Page::open("1/2pc-sandbox?readonly=1").press(0).faults(), 0);
 }
@@ -151,33 +151,33 @@ fn a_sandbox_is_never_searched_and_a_read_only_one_takes_no_input() {
 fn a_paused_sandbox_is_shared_at_the_time_on_its_clock() {
     let mut page = Page::open("1/raft-sandbox?view=controls");
     page.watch(3).press(0).watch(1);
-    assert!(!page.state.bench.is_paused());
+    assert!(!page.state.player.is_paused());
 
-    page.playback.advance(&page.state.bench, 130.0).map(|action| page.act(action));
+    page.playback.advance(&page.state.player, 130.0).map(|action| page.act(action));
     page.act(Action::Pause);
-    page.playback.catch_up(&page.state.bench).map(|action| page.act(action));
+    page.playback.catch_up(&page.state.player).map(|action| page.act(action));
     let now = page.playback.now();
-    assert!(now > page.state.bench.at() && page.state.bench.is_paused());
-    assert!(page.playback.catch_up(&page.state.bench).is_none());
+    assert!(now > page.state.player.at() && page.state.player.is_paused());
+    assert!(page.playback.catch_up(&page.state.player).is_none());
 
     for link in [address::of(&page.state), address::to_share(&page.state, true).to_string()] {
         let Page { state, playback } = Page::open(&link);
-        assert_eq!((state.bench.cursor, state.bench.playing), (page.state.bench.cursor, false), "{link}");
+        assert_eq!((state.player.cursor, state.player.playing), (page.state.player.cursor, false), "{link}");
         assert!(playback.now().as_micros().abs_diff(now.as_micros()) <= 1, "{link}");
-        assert!(playback.catch_up(&state.bench).is_none(), "{link}");
+        assert!(playback.catch_up(&state.player).is_none(), "{link}");
     }
 }
 
 #[test]
 fn a_burst_of_events_is_reported_in_batches_and_in_full_when_the_clock_stops() {
     let mut page = Page::open("1/load-balancer?requests=500&every=4ms&latency=50ms&until=1s&t=300ms&picture=live");
-    let first = page.state.bench.cursor;
+    let first = page.state.player.cursor;
     let reports =
-        (0..100).filter_map(|_| page.playback.advance(&page.state.bench, 10.0).map(|it| page.act(it).faults()));
+        (0..100).filter_map(|_| page.playback.advance(&page.state.player, 10.0).map(|it| page.act(it).faults()));
     assert!((8..=13).contains(&reports.count()));
 
-    page.playback.catch_up(&page.state.bench).map(|action| page.act(action));
-    let player = &page.state.bench;
+    page.playback.catch_up(&page.state.player).map(|action| page.act(action));
+    let player = &page.state.player;
     assert!(player.cursor > first + 50);
     assert_eq!(player.cursor, player.run.trace.event_at(page.playback.now()));
 }
@@ -185,17 +185,17 @@ fn a_burst_of_events_is_reported_in_batches_and_in_full_when_the_clock_stops() {
 #[test]
 fn a_setting_keeps_the_inputs_that_are_still_to_be_played() {
     let mut page = Page::open("1/raft-sandbox?crash=s1@900ms");
-    let faults = page.state.bench.run.scenario.faults.clone();
+    let faults = page.state.player.run.scenario.faults.clone();
     let servers = faultline_protocol::Value::Number(3);
-    let scenario = &page.input(Some(Input::Set("servers", servers))).state.bench.run.scenario;
+    let scenario = &page.input(Some(Input::Set("servers", servers))).state.player.run.scenario;
     assert_eq!((scenario.values.get("servers"), scenario.faults.len()), (Some(servers), faults.len()));
 }
 
 #[test]
 fn starting_over_returns_to_the_start_of_the_range() {
     let mut page = Page::open("1/raft-sandbox?play=8s-");
-    let start = page.state.bench.at();
-    assert_eq!(page.watch(2).press(0).act(Action::Live(Command::StartOver)).state.bench.at(), start);
+    let start = page.state.player.at();
+    assert_eq!(page.watch(2).press(0).act(Action::Live(Command::StartOver)).state.player.at(), start);
 }
 
 #[test]
@@ -205,7 +205,7 @@ fn an_untouched_sandbox_plays_its_first_try_under_its_plain_address() {
 
     page.watch(30);
     assert_eq!(page.playback.outcome().map(|outcome| outcome.grade), Some(Grade::Good));
-    assert_eq!((page.faults(), page.state.bench.history.is_edited()), (1, false));
+    assert_eq!((page.faults(), page.state.player.history.is_edited()), (1, false));
     assert_eq!(address::of(&page.state), "1/2pc-sandbox");
 
     page.playback.leave_try();
@@ -234,7 +234,7 @@ fn a_link_with_clicks_or_settings_keeps_its_run_and_an_embed_its_controls() {
 #[test]
 fn with_reduced_motion_the_first_try_waits_for_the_user() {
     let browser = Browser { language: Language::English, theme: Theme::Auto, still: true, framed: false };
-    let player = address::first("1/2pc-sandbox", browser).bench;
+    let player = address::first("1/2pc-sandbox", browser).player;
     let playback = Playback::new(&player);
     assert!(!player.playing && playback.awaited_step(&player).is_some_and(|stop| stop.choice.is_some()));
 }

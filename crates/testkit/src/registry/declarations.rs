@@ -16,8 +16,8 @@ pub fn ids_are_unique_and_can_be_typed(catalogue: Catalogue) {
     for protocol in catalogue.protocols() {
         assert!(is_id(protocol.id()) && seen.insert(protocol.id()), "protocol {}", protocol.id());
     }
-    for Listed { entry, .. } in catalogue.scenarios() {
-        assert!(is_id(entry.id) && seen.insert(entry.id), "scenario {}", entry.id);
+    for Listed { scenario_spec, .. } in catalogue.scenarios() {
+        assert!(is_id(scenario_spec.id) && seen.insert(scenario_spec.id), "scenario {}", scenario_spec.id);
     }
     for protocol in catalogue.protocols() {
         let mut keys = BTreeSet::new();
@@ -39,9 +39,9 @@ pub fn ids_are_unique_and_can_be_typed(catalogue: Catalogue) {
 
 /// The page uses the prefix to decide which protocol to load.
 pub fn a_scenario_is_named_after_its_protocol(catalogue: Catalogue) {
-    for Listed { protocol, entry } in catalogue.scenarios() {
-        let rest = entry.id.strip_prefix(protocol.id());
-        assert!(rest.is_some_and(|rest| rest.starts_with('-')), "{} is of {}", entry.id, protocol.id());
+    for Listed { protocol, scenario_spec } in catalogue.scenarios() {
+        let rest = scenario_spec.id.strip_prefix(protocol.id());
+        assert!(rest.is_some_and(|rest| rest.starts_with('-')), "{} is of {}", scenario_spec.id, protocol.id());
     }
 }
 
@@ -66,7 +66,7 @@ pub fn all_text_is_bilingual(catalogue: Catalogue) {
                 }
             }
         }
-        for custom_fault in protocol.interventions().iter().chain(protocol.operations()) {
+        for custom_fault in protocol.custom_faults().iter().chain(protocol.operations()) {
             in_both_languages(custom_fault.key, &custom_fault.name);
             in_both_languages(custom_fault.key, &custom_fault.help);
             custom_fault.arguments.iter().for_each(|argument| named(argument.key, &argument.name));
@@ -82,29 +82,34 @@ pub fn all_text_is_bilingual(catalogue: Catalogue) {
         let topology = protocol.topology(&Values::defaults(protocol.parameters()));
         topology.nodes.iter().for_each(|node| named(node.name, &node.title));
     }
-    for Listed { entry, .. } in catalogue.scenarios() {
-        in_both_languages(entry.id, &entry.question);
-        in_both_languages(entry.id, &entry.answer);
-        entry.suggestions.iter().for_each(|suggestion| in_both_languages(entry.id, &suggestion.name));
+    for Listed { scenario_spec, .. } in catalogue.scenarios() {
+        in_both_languages(scenario_spec.id, &scenario_spec.question);
+        in_both_languages(scenario_spec.id, &scenario_spec.answer);
+        scenario_spec.suggestions.iter().for_each(|suggestion| in_both_languages(scenario_spec.id, &suggestion.name));
     }
 }
 
 pub fn node_ids_are_short_and_differ_from_kinds(catalogue: Catalogue) {
-    for Listed { protocol, entry } in catalogue.scenarios() {
-        let scenario = Listed { protocol, entry }.scenario();
+    for Listed { protocol, scenario_spec } in catalogue.scenarios() {
+        let scenario = Listed { protocol, scenario_spec }.scenario();
         let topology = protocol.topology(&scenario.values);
         let mut names = BTreeSet::new();
         for node in &topology.nodes {
             let is_short = node.name.len() <= 3 || protocol.source().is_some();
-            assert!(is_name(protocol, node.name) && is_short && names.insert(node.name), "{}: {}", entry.id, node.name);
-            assert!(protocol.terms().iter().all(|term| term.kind != node.name), "{}: {}", entry.id, node.name);
+            assert!(
+                is_name(protocol, node.name) && is_short && names.insert(node.name),
+                "{}: {}",
+                scenario_spec.id,
+                node.name
+            );
+            assert!(protocol.terms().iter().all(|term| term.kind != node.name), "{}: {}", scenario_spec.id, node.name);
         }
     }
 }
 
 pub fn scenario_links_round_trip(catalogue: Catalogue) {
     for listed in catalogue.scenarios() {
-        let id = listed.entry.id;
+        let id = listed.scenario_spec.id;
         let short = Link::of_scenario(listed);
         assert_eq!(short.to_string(), format!("1/{id}"));
         let long = Link::of(listed.scenario());
@@ -123,8 +128,8 @@ pub fn faults_use_canonical_syntax_and_have_descriptions(catalogue: Catalogue) {
         let topology = listed.protocol.topology(&scenario.values);
         let notation = Notation::new(listed.protocol, &topology);
         let words = Words::new(listed.protocol, &topology);
-        for (fault, text) in scenario.faults.iter().zip(listed.entry.faults) {
-            assert_eq!(notation.write(fault), *text, "{}", listed.entry.id);
+        for (fault, text) in scenario.faults.iter().zip(listed.scenario_spec.faults) {
+            assert_eq!(notation.write(fault), *text, "{}", listed.scenario_spec.id);
             in_both_languages(text, &words.fault(fault));
         }
     }
@@ -133,8 +138,8 @@ pub fn faults_use_canonical_syntax_and_have_descriptions(catalogue: Catalogue) {
 pub fn suggestions_are_valid(catalogue: Catalogue) {
     for listed in catalogue.scenarios() {
         let scenario = listed.scenario();
-        let id = listed.entry.id;
-        for suggestion in listed.entry.suggestions {
+        let id = listed.scenario_spec.id;
+        for suggestion in listed.scenario_spec.suggestions {
             match suggestion.change {
                 SuggestedChange::Fault(fault) => {
                     let topology = listed.protocol.topology(&scenario.values);

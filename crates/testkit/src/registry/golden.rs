@@ -45,7 +45,7 @@ fn golden_trace(run: &Run) -> String {
 pub fn golden_traces_match(catalogue: Catalogue) {
     let mut differing = Vec::new();
     for (listed, run) in runs(catalogue) {
-        let name = format!("{}.txt", listed.entry.id);
+        let name = format!("{}.txt", listed.scenario_spec.id);
         let path = folder().join(&name);
         let recorded = fs::read_to_string(&path).unwrap_or_default();
         let now = golden_trace(run);

@@ -111,7 +111,7 @@ fn assert_keeps_to_its_kind(sandbox: &Sandbox, index: usize, run: &Run, grade: G
 
     match kind {
         TryKind::Work => {
-            let is_operation = |fault: &Fault| matches!(fault, Fault::Intervention { .. });
+            let is_operation = |fault: &Fault| matches!(fault, Fault::CustomFault { .. });
             assert!(run.scenario.faults.iter().all(is_operation), "{what} has a fault");
             assert!(script.settings.is_empty() && script.fails.is_empty(), "{what}");
             assert_eq!(grade, Grade::Good, "{what}");

@@ -9,7 +9,7 @@ use std::collections::BTreeSet;
 
 pub fn every_scenario_rests_on_its_declared_event(catalogue: Catalogue) {
     for (listed, run) in runs(catalogue) {
-        let (id, Some(name)) = (listed.entry.id, listed.entry.rests_on) else { continue };
+        let (id, Some(name)) = (listed.scenario_spec.id, listed.scenario_spec.rests_on) else { continue };
 
         let Some(event) = run.find_event(name, 0) else {
             let known: BTreeSet<String> = (0..run.len()).flat_map(|event| run.event_names(event)).collect();
@@ -36,7 +36,7 @@ fn with_names(run: &Run, annotation: &Annotation) -> Annotation {
 
 pub fn every_annotation_is_in_the_picture(catalogue: Catalogue) {
     for (listed, run) in runs(catalogue) {
-        let id = listed.entry.id;
+        let id = listed.scenario_spec.id;
         let outline = run.outline();
         let unknown = &outline.annotations().unknown;
         assert!(unknown.is_empty(), "{id}: the run has no {unknown:?}. Its trace is in tests/golden/{id}.txt");

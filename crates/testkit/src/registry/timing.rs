@@ -28,12 +28,12 @@ pub fn a_late_crash_gets_the_same_reaction_as_an_early_one(catalogue: Catalogue)
         let crashed = scenario.faults.iter().find(|fault| matches!(fault, Fault::Crash { .. })).and_then(Fault::node);
         let Some(node) = crashed.filter(|node| !clients.is_empty() && !clients.contains(node)) else { continue };
         let is_small = run.len() <= EVENTS_MAX && timeout <= TIMEOUT_MAX && scenario.schedule.is_none();
-        if !is_small || !checked.insert((listed.protocol.id(), listed.entry.parameters, node)) {
+        if !is_small || !checked.insert((listed.protocol.id(), listed.scenario_spec.parameters, node)) {
             continue;
         }
         let late = EARLY + timeout.times(3);
         let with = |crash: Option<Span>, until: Span| {
-            let stop = |node, at| Fault::Crash { node, place: InjectionPoint::At(Instant::START + at) };
+            let stop = |node, at| Fault::Crash { node, injection_point: InjectionPoint::At(Instant::START + at) };
             let idle = clients.iter().map(|client| stop(*client, Span::ZERO));
             Scenario { faults: idle.chain(crash.map(|at| stop(node, at))).collect(), until, ..scenario.clone() }
         };
@@ -46,7 +46,7 @@ pub fn a_late_crash_gets_the_same_reaction_as_an_early_one(catalogue: Catalogue)
         };
         let missing = &(&early - &calm) - &shown;
         if !missing.is_empty() {
-            wrong.push(format!("{}: a late crash is not followed by {missing:?}", listed.entry.id));
+            wrong.push(format!("{}: a late crash is not followed by {missing:?}", listed.scenario_spec.id));
         }
     }
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));

@@ -37,8 +37,9 @@ fn back_reference(question: &Text) -> Option<String> {
 }
 
 pub fn every_question_stands_alone(catalogue: Catalogue) {
-    let dependent = catalogue.scenarios().filter_map(|Listed { entry, .. }| {
-        back_reference(&entry.question).map(|words| format!("{}: “{words}” refers to another scenario", entry.id))
+    let dependent = catalogue.scenarios().filter_map(|Listed { scenario_spec, .. }| {
+        back_reference(&scenario_spec.question)
+            .map(|words| format!("{}: “{words}” refers to another scenario", scenario_spec.id))
     });
     let dependent: Vec<String> = dependent.collect();
     assert!(dependent.is_empty(), "A link shows a question alone, so state the situation:\n{}", dependent.join("\n"));

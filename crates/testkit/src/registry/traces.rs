@@ -21,8 +21,8 @@ pub fn every_kind_in_a_trace_has_a_term(catalogue: Catalogue) {
     for (listed, run) in runs(catalogue) {
         let terms: BTreeSet<&str> = listed.protocol.terms().iter().map(|term| term.kind).collect();
         for kind in kinds_in(&run.trace) {
-            assert!(terms.contains(kind), "{}: no term for {kind}", listed.entry.id);
-            assert!(is_name(listed.protocol, kind), "{}: links cannot name {kind}", listed.entry.id);
+            assert!(terms.contains(kind), "{}: no term for {kind}", listed.scenario_spec.id);
+            assert!(is_name(listed.protocol, kind), "{}: links cannot name {kind}", listed.scenario_spec.id);
         }
     }
 }
@@ -41,10 +41,14 @@ pub fn measures_and_charts_survive_worker_transfer(catalogue: Catalogue) {
 pub fn every_event_is_narrated_in_both_languages(catalogue: Catalogue) {
     for (listed, run) in runs(catalogue).iter().filter(|(_, run)| run.len() <= NARRATED_EVENTS_MAX) {
         for scene in run.scenes() {
-            let what = format!("{}, event {}", listed.entry.id, scene.event);
+            let what = format!("{}, event {}", listed.scenario_spec.id, scene.event);
             in_both_languages(&what, &scene.narration);
             assert!(!scene.narration.en.contains(['{', '}']), "{what}: {}", scene.narration.en);
-            scene.nodes.iter().filter_map(|node| node.face.as_ref()).for_each(|status| named(&what, &status.word));
+            scene
+                .nodes
+                .iter()
+                .filter_map(|node| node.role_status.as_ref())
+                .for_each(|status| named(&what, &status.word));
         }
     }
 }

@@ -12,9 +12,9 @@ use std::collections::BTreeSet;
 pub fn every_property_has_its_expected_verdict(catalogue: Catalogue) {
     let mut wrong = Vec::new();
     for (listed, run) in runs(catalogue) {
-        let id = listed.entry.id;
+        let id = listed.scenario_spec.id;
         let scenario = &run.scenario;
-        for expectation in listed.entry.expected.iter() {
+        for expectation in listed.scenario_spec.expected.iter() {
             if let Err(why) = scenario.property(expectation.property) {
                 panic!("{id} expects something of {}, which {why}", expectation.property);
             }
@@ -40,8 +40,8 @@ pub fn every_property_has_its_expected_verdict(catalogue: Catalogue) {
 
 pub fn every_scenario_checks_its_main_property(catalogue: Catalogue) {
     for listed in catalogue.scenarios() {
-        let id = listed.entry.id;
-        let about = listed.entry.about;
+        let id = listed.scenario_spec.id;
+        let about = listed.scenario_spec.about;
         if let Err(why) = listed.scenario().property(about) {
             panic!("{id} is about {about}, which {why}");
         }
@@ -55,7 +55,7 @@ const HEADLINE_HAN_MAX: usize = 16;
 pub fn headlines_are_short(catalogue: Catalogue) {
     for protocol in catalogue.protocols() {
         for property in protocol.properties() {
-            let VerdictTexts { so_far, broken, held } = &property.says;
+            let VerdictTexts { so_far, broken, held } = &property.text;
             for said in [so_far, broken, held] {
                 in_both_languages(property.id, said);
                 assert!(said.en.chars().count() <= HEADLINE_LATIN_MAX, "{}: {}", property.id, said.en);
@@ -70,9 +70,9 @@ pub fn headlines_are_short(catalogue: Catalogue) {
 pub fn headlines_match_verdicts(catalogue: Catalogue) {
     for (listed, run) in runs(catalogue) {
         for result in &run.verdicts {
-            let VerdictTexts { so_far, broken, held } = &result.property.says;
+            let VerdictTexts { so_far, broken, held } = &result.property.text;
             let at_end = if result.verdict == Verdict::Holds { held } else { broken };
-            let what = format!("{}: {}", listed.entry.id, result.property.id);
+            let what = format!("{}: {}", listed.scenario_spec.id, result.property.id);
             assert_eq!(run.verdict_text(result, run.len() - 1), at_end, "{what}");
             match result.verdict {
                 Verdict::Violated { at, .. } if result.property.kind == PropertyKind::Always => {
@@ -87,8 +87,8 @@ pub fn headlines_match_verdicts(catalogue: Catalogue) {
 
 pub fn every_scenario_fault_applies(catalogue: Catalogue) {
     for (listed, run) in runs(catalogue) {
-        for (index, fault) in listed.entry.faults.iter().enumerate() {
-            assert!(run.trace.applied(index as u16), "{}: {fault} did not apply", listed.entry.id);
+        for (index, fault) in listed.scenario_spec.faults.iter().enumerate() {
+            assert!(run.trace.applied(index as u16), "{}: {fault} did not apply", listed.scenario_spec.id);
         }
     }
 }
@@ -122,7 +122,7 @@ pub fn each_mistake_causes_its_violation(catalogue: Catalogue) {
                 };
                 assert!(protocol.properties().iter().any(|known| known.id == property), "{what}: no such property");
                 let showing = runs(catalogue).iter().find(|(listed, run)| {
-                    let set = listed.entry.parameters.contains(&(parameter.key, choice.key));
+                    let set = listed.scenario_spec.parameters.contains(&(parameter.key, choice.key));
                     listed.protocol.id() == protocol.id() && set && is_violated(run, property)
                 });
                 let Some((listed, _)) = showing else { panic!("{what}: no scenario shows it breaking {property}") };
@@ -131,7 +131,7 @@ pub fn each_mistake_causes_its_violation(catalogue: Catalogue) {
                 assert!(
                     !is_violated(&Run::of(fixed), property),
                     "{what}: {} breaks {property} without the mistake too",
-                    listed.entry.id
+                    listed.scenario_spec.id
                 );
             }
         }

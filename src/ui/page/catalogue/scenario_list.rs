@@ -39,7 +39,7 @@ impl RunSummary {
             Some(result) => (verdict::at_end(result), run.verdict_text(result, run.len().saturating_sub(1)).clone()),
             None => (verdict::PropertyStatus::Undecided, Text::NONE),
         };
-        RunSummary { id: listed.entry.id, picture: Rc::new(Thumbnail::of(run)), status, verdict }
+        RunSummary { id: listed.scenario_spec.id, picture: Rc::new(Thumbnail::of(run)), status, verdict }
     }
 }
 
@@ -47,7 +47,7 @@ impl RunSummary {
 pub(super) type Summaries = Rc<Vec<RunSummary>>;
 
 fn summary_of<'a>(known: &'a Summaries, listed: &Listed) -> Option<&'a RunSummary> {
-    known.iter().find(|summary| summary.id == listed.entry.id)
+    known.iter().find(|summary| summary.id == listed.scenario_spec.id)
 }
 
 /// Simulates the next scenario that has no summary yet, after a pause.
@@ -57,7 +57,7 @@ pub(super) fn use_outcomes(shown: &[Listed]) -> Summaries {
     let next = shown.iter().find(|listed| summary_of(&known, listed).is_none()).copied();
     {
         let known = known.clone();
-        use_effect_with(next.map(|listed| listed.entry.id), move |_| {
+        use_effect_with(next.map(|listed| listed.scenario_spec.id), move |_| {
             let waiting = next.map(|listed| {
                 let mut simulation = None;
                 Interval::new(PERIOD_MS, move || {
@@ -109,7 +109,7 @@ pub fn Runs(RunsProps { language, protocol }: &RunsProps) -> Html {
     let shown: Vec<Listed> = CATALOGUE.protocol(protocol).into_iter().flat_map(scenarios_of).collect();
     let known = use_outcomes(&shown);
     let line = |listed: &Listed| {
-        entry(*language, listed, &known, listed.entry.question.in_language(*language).into(), Html::default())
+        entry(*language, listed, &known, listed.scenario_spec.question.in_language(*language).into(), Html::default())
     };
     html! { <ul class="runs">{ for shown.iter().map(line) }</ul> }
 }
@@ -119,8 +119,8 @@ pub(super) fn entry(language: Language, listed: &Listed, known: &Summaries, ques
     let translate = |text: &Text| text.in_language(language).to_owned();
     let summary = summary_of(known, listed);
     html! {
-        <li key={listed.entry.id}>
-            <a class="entry" href={address::of_scenario(listed.entry.id)}>
+        <li key={listed.scenario_spec.id}>
+            <a class="entry" href={address::of_scenario(listed.scenario_spec.id)}>
                 <span class="asks">{ question }</span>
                 { notes }
                 <span class="picture">if let Some(summary) = summary { { thumbnail(&summary.picture) } }</span>

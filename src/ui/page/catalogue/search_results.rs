@@ -170,7 +170,7 @@ fn card(Chapter { subject, title, answer }: &Chapter, language: Language) -> Htm
 
 /// A match in the question is marked in place; every other reason gets a line.
 fn row(listed: Listed, reasons: Vec<Reason>, language: Language) -> Row {
-    let asked = listed.entry.question.in_language(language);
+    let asked = listed.scenario_spec.question.in_language(language);
     let (in_question, others): (Vec<Reason>, Vec<Reason>) =
         reasons.into_iter().partition(|reason| matches!(reason.field, Field::Question));
     let line = |Reason { field, excerpt }: &Reason| {

@@ -44,8 +44,8 @@ pub fn SubjectScenarios(SubjectScenariosProps { contents, number }: &SubjectScen
         <ul>
             { for listed.map(|listed| html! {
                 <li>
-                    <a class={visited.has(listed.entry.id).then_some("read")} href={address::of_scenario(listed.entry.id)}>
-                        { translate(&listed.entry.question) }
+                    <a class={visited.has(listed.scenario_spec.id).then_some("read")} href={address::of_scenario(listed.scenario_spec.id)}>
+                        { translate(&listed.scenario_spec.question) }
                     </a>
                 </li>
             }) }

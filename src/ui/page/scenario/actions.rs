@@ -27,7 +27,7 @@ const HINT: Text = Text::new("Click any node or arrow to add a fault", "点击�
 pub fn actions(app: &AppContext) -> Html {
     let may_edit = !app.state.frame.read_only;
     let is_document = app.state.is_document();
-    let is_counterexample = app.state.bench.beside.is_some();
+    let is_counterexample = app.state.player.saved_run.is_some();
     html! {
         <div class="actions">
             if is_counterexample {
@@ -38,7 +38,7 @@ pub fn actions(app: &AppContext) -> Html {
             }
             if app.state.default_search().is_some() {
                 <ShowResult app={app.clone()} />
-            } else if may_edit && !is_counterexample && app.state.bench.run.scenario.schedule.is_none() {
+            } else if may_edit && !is_counterexample && app.state.player.run.scenario.schedule.is_none() {
                 // A search places faults in time, which an interleaving does not have.
                 { default_search(app) }
             }
@@ -55,7 +55,7 @@ pub fn actions(app: &AppContext) -> Html {
 
 /// Scrolls to a catalogue program's source. A phone has no room for it, and the source directly follows this row.
 fn source_button(app: &AppContext) -> Option<Html> {
-    let scenario = &app.state.bench.run.scenario;
+    let scenario = &app.state.player.run.scenario;
     scenario.protocol.source().filter(|_| scenario.own_source().is_none() && !app.breakpoint.is_phone())?;
 
     let name = app.text(&words::SOURCE);
@@ -66,7 +66,7 @@ fn source_button(app: &AppContext) -> Option<Html> {
 }
 
 fn fault_chips(app: &AppContext) -> Html {
-    let run = &app.state.bench.run;
+    let run = &app.state.player.run;
     let may_edit = !app.state.frame.read_only;
     let faults = &run.scenario.faults;
     let words = Words::new(run.scenario.protocol, &run.topology);
@@ -103,7 +103,7 @@ fn fault_chips(app: &AppContext) -> Html {
 fn default_search(app: &AppContext) -> Html {
     let dispatcher = app.dispatcher.clone();
     let onclick = app.dispatcher.on(move |_: MouseEvent| {
-        Action::Explore(Command::Ask(Box::new(SubmittedTask::default_search(&dispatcher.state().bench, None))))
+        Action::Explore(Command::Ask(Box::new(SubmittedTask::default_search(&dispatcher.state().player, None))))
     });
     html! {
         <button class="button" id="default-search" {onclick}>

@@ -18,7 +18,7 @@ const WAIT_MS: u32 = 120;
 /// They follow the controls, so that an edit does not move the one in use.
 #[component]
 pub fn Details(AppProps { app }: &AppProps) -> Html {
-    let player = &app.state.bench;
+    let player = &app.state.player;
     let is_written = player.written().is_some();
     let known = use_memo((player.run.clone(), is_written), |_| entries(player));
     let cycle = use_state(|| None);

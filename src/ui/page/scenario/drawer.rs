@@ -29,10 +29,10 @@ pub enum Drawer {
 impl Drawer {
     /// The open drawer, if any.
     pub fn open(app: &AppContext) -> Option<Drawer> {
-        let player = &app.state.bench;
+        let player = &app.state.player;
         match () {
             () if player.choosing.is_some() => Some(Drawer::NextEvents),
-            () if player.sheet => Some(Drawer::Actions),
+            () if player.is_action_list_open => Some(Drawer::Actions),
             () if player.legend => Some(Drawer::Legend),
             () if player.section.is_some_and(Section::is_settings) => Some(Drawer::Settings),
             () => None,
@@ -51,7 +51,7 @@ impl Drawer {
     /// Opens or closes it. The focus goes into it, or back to its button.
     pub fn toggle(self, dispatcher: &Dispatcher, open: bool) {
         dispatcher.emit(match self {
-            Drawer::Actions | Drawer::NextEvents => Action::Sheet(open),
+            Drawer::Actions | Drawer::NextEvents => Action::ActionList(open),
             Drawer::Settings => Action::Open(open.then_some(Section::Parameters)),
             Drawer::Legend => Action::Legend(open),
         });
@@ -109,7 +109,7 @@ impl Drawer {
 fn settings(app: &AppContext) -> Html {
     let faults = content(app, Section::Faults);
     let parameters = content(app, Section::Parameters);
-    let is_about_faults = app.state.bench.section == Some(Section::Faults);
+    let is_about_faults = app.state.player.section == Some(Section::Faults);
     let sections = if is_about_faults { [faults, parameters] } else { [parameters, faults] };
     html! { <>{ for sections }<Details app={app.clone()} />{ pace(app) }</> }
 }

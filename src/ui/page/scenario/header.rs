@@ -27,7 +27,7 @@ const BEFORE_AND_AFTER: Text = Text::new("Compare before and after", "对比改�
 /// An embed has only the question and the verdicts: the post around it gives the answer. A subject alone tells no story,
 /// so it has the answer as its caption.
 pub fn header(app: &AppContext) -> Html {
-    let player = &app.state.bench;
+    let player = &app.state.player;
     let caption = edited_caption(app).filter(|caption| *caption != Text::NONE);
     let is_subject_alone = app.state.diagram() == Diagram::Subject && player.run.edited_caption().is_none();
     let ends_in_outcome = ends_in_outcome(app);
@@ -36,7 +36,7 @@ pub fn header(app: &AppContext) -> Html {
             <div class="lead">
                 <Question app={app.clone()} />
                 if let Some(caption) = caption { <p class="variation" id="caption-text">{ app.text(&caption) }</p> }
-                if !app.state.frame.embedded && player.beside.is_none() {
+                if !app.state.frame.embedded && player.saved_run.is_none() {
                     { answer_box(app) }
                     { caveats(app) }
                 } else if let Some(spec) = player.written().filter(|_| is_subject_alone) {
@@ -50,7 +50,7 @@ pub fn header(app: &AppContext) -> Html {
             } else if !player.is_live() && !app.state.frame.reveals {
                 { headline(&app.view_context()) }
             }
-            if player.beside.is_some() { <Cause app={app.clone()} /> }
+            if player.saved_run.is_some() { <Cause app={app.clone()} /> }
         </div>
     }
 }
@@ -61,19 +61,19 @@ fn edited_caption(app: &AppContext) -> Option<Text> {
 
 /// Whether the figure's closing row is the page's one outcome.
 fn ends_in_outcome(app: &AppContext) -> bool {
-    app.state.is_document() && app.state.bench.outline().ends_in_outcome(app.state.diagram())
+    app.state.is_document() && app.state.player.outline().ends_in_outcome(app.state.diagram())
 }
 
 /// A tick in the figure must not hide that another property fails.
 fn unstated_failure(app: &AppContext) -> Option<Html> {
-    let run = &app.state.bench.run;
+    let run = &app.state.player.run;
     let also = unstated(run).filter(|_| app.state.diagram() != Diagram::Pair)?;
     Some(html! { <p class="also-fails">{ app.text(&also) }</p> })
 }
 
 /// An embed has it in its footer. The condition keeps it out of the initial load.
 pub fn figure_notice(app: &AppContext) -> Html {
-    let player = &app.state.bench;
+    let player = &app.state.player;
     let has_edits = [&player.run.scenario, &player.author].iter().any(|it| it.values.figure_edits().is_some());
     html! { if has_edits || app.state.hidden_edits.is_some() { <Notice app={app.clone()} /> } }
 }
@@ -81,12 +81,12 @@ pub fn figure_notice(app: &AppContext) -> Html {
 /// The question, and what was changed. That takes the measures of two runs, so it is computed once.
 #[component]
 fn Question(AppProps { app }: &AppProps) -> Html {
-    let player = &app.state.bench;
-    let shown = (player.run.clone(), player.beside.clone(), player.compared.clone(), player.picture);
+    let player = &app.state.player;
+    let shown = (player.run.clone(), player.saved_run.clone(), player.compared.clone(), player.picture);
     let (title, changed) = &*use_memo(shown, |_| heading(player));
     // As in an image, an embed has it only above a pair, and an author's caption takes its place.
     let is_caption = app.state.diagram() == Diagram::Pair && edited_caption(app).is_none();
-    let is_shown = player.beside.is_none() && !app.state.frame.reveals && (is_caption || !app.state.frame.embedded);
+    let is_shown = player.saved_run.is_none() && !app.state.frame.reveals && (is_caption || !app.state.frame.embedded);
     html! {
         <>
             <h1 class="question">{ app.text(title) }</h1>
@@ -99,7 +99,7 @@ fn Question(AppProps { app }: &AppProps) -> Html {
 
 /// The answer with the link to its chapter.
 fn answer_box(app: &AppContext) -> Html {
-    let subject = app.state.bench.entry.and_then(|spec| subject_of(spec.0.id));
+    let subject = app.state.player.scenario_spec.and_then(|spec| subject_of(spec.0.id));
     let topic = subject.and_then(|(_, subject)| chapter(subject, app.language()));
     html! {
         <div class="answer-box">
@@ -112,7 +112,7 @@ fn answer_box(app: &AppContext) -> Html {
 
 /// An answer applies only to the run it was written for. Any other run gets a generated summary.
 fn answer(app: &AppContext) -> Html {
-    let player = &app.state.bench;
+    let player = &app.state.player;
     let Some(spec) = player.written() else {
         return html! { <>{ compare_button(app) }if !ends_in_outcome(app) { { summary(app) } }</> };
     };
@@ -125,7 +125,7 @@ fn answer(app: &AppContext) -> Html {
 
 /// Shows the pair. A run under another protocol has no origin, so it is compared with the run before the switch.
 fn compare_button(app: &AppContext) -> Option<Html> {
-    let player = &app.state.bench;
+    let player = &app.state.player;
     let is_switched = |before: &Shared<Run>| before.scenario.protocol.id() != player.run.scenario.protocol.id();
     let action = match player.before.clone().filter(is_switched) {
         _ if app.state.diagram() == Diagram::Pair || player.is_live() => return None,
@@ -145,7 +145,7 @@ fn compare_button(app: &AppContext) -> Option<Html> {
 
 /// Warnings that qualify the verdicts.
 fn caveats(app: &AppContext) -> Html {
-    let player = &app.state.bench;
+    let player = &app.state.player;
     let limit = player.run.ending.is_limit().then(|| told(&player.run)).flatten();
     html! {
         <>

@@ -54,19 +54,19 @@ const STEPS_HINT: Text = Text::new(
 pub fn ScenarioPage(AppProps { app }: &AppProps) -> Html {
     html! {
         <main class="page">
-            if app.state.bench.run.scenario.own_source().is_some() {
+            if app.state.player.run.scenario.own_source().is_some() {
                 <Playground app={app.clone()} />
-            } else if app.state.bench.is_sandbox() && app.state.frame.only.is_none() {
+            } else if app.state.player.is_sandbox() && app.state.frame.only.is_none() {
                 { sandbox::screen(app) }
             } else if app.state.frame.embedded {
                 { embed(app) }
-            } else if app.state.bench.run.scenario.protocol.source().is_some() {
+            } else if app.state.player.run.scenario.protocol.source().is_some() {
                 { with_source(app) }
             } else {
                 { screen(app, Classes::new(), Html::default()) }
             }
-            if !app.state.frame.embedded && !app.state.bench.is_endless() { <Deferred content={Content::Full(app.clone(), sections)} /> }
-            if app.state.bench.popover.is_some() { <Popover app={app.clone()} /> }
+            if !app.state.frame.embedded && !app.state.player.is_endless() { <Deferred content={Content::Full(app.clone(), sections)} /> }
+            if app.state.player.popover.is_some() { <Popover app={app.clone()} /> }
         </main>
     }
 }
@@ -106,8 +106,8 @@ pub fn embed(app: &AppContext) -> Html {
     html! {
         <div class={classes!("screen", is_bare.then_some("bare"))}>
             if is_bare {
-                <h1 class="unseen">{ app.text(&app.state.bench.title()) }</h1>
-                if app.state.bench.is_live() { { stage(app) } } else { <div class="stage">{ picture(app) }</div> }
+                <h1 class="unseen">{ app.text(&app.state.player.title()) }</h1>
+                if app.state.player.is_live() { { stage(app) } } else { <div class="stage">{ picture(app) }</div> }
             } else {
                 <Deferred content={Content::Full(app.clone(), header)} />
                 { stage(app) }
@@ -120,18 +120,18 @@ pub fn embed(app: &AppContext) -> Html {
 
 /// The picture with its controls and its narration.
 fn stage(app: &AppContext) -> Html {
-    if app.state.bench.is_live() {
+    if app.state.player.is_live() {
         return html! { <div class="live-stage"><Live app={app.clone()} /></div> };
     }
 
     // The scrubber's marks would give the ending away.
     if app.state.frame.reveals {
-        return html! { <Reveal key={app.state.bench.run.digest.0} app={app.clone()} /> };
+        return html! { <Reveal key={app.state.player.run.digest.0} app={app.clone()} /> };
     }
 
     if app.state.is_document() {
         // At rest, the figure has said it all.
-        let is_resting = !app.state.bench.touched && !app.state.bench.playing || app.state.bench.is_played();
+        let is_resting = !app.state.player.touched && !app.state.player.playing || app.state.player.is_played();
         return html! {
             <div class="stage">
                 <div class={classes!("stage-bar", is_resting.then_some("is-resting"))}>
@@ -160,7 +160,7 @@ fn stage(app: &AppContext) -> Html {
 
 fn picture(app: &AppContext) -> Html {
     let state = &app.state;
-    let breaking = state.bench.breaking;
+    let breaking = state.player.breaking;
     let has_room = !state.frame.embedded || state.frame.only == Some(Picture::Panel);
     let (view, hint) = match state.diagram() {
         Diagram::Steps => (html! { <StepsView app={app.clone()} /> }, STEPS_HINT),

@@ -17,7 +17,7 @@ const BACK: Text = Text::new("← Back", "← 返回");
 
 pub(super) fn screen(app: &AppContext) -> Html {
     // In landscape, a header that has no notice shrinks to its title.
-    let player = &app.state.bench;
+    let player = &app.state.player;
     let has_notice = player.warning.is_some()
         || player.run.scenario.values.figure_edits().is_some()
         || app.state.hidden_edits.is_some();
@@ -33,7 +33,7 @@ pub(super) fn screen(app: &AppContext) -> Html {
 }
 
 fn header(app: &AppContext) -> Html {
-    let player = &app.state.bench;
+    let player = &app.state.player;
     if player.is_live() && embedding::is_at_stop() {
         return Html::default();
     }

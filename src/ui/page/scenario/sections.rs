@@ -28,7 +28,7 @@ static GROUPS: [SectionGroup; 2] = [
     SectionGroup {
         key: "all-events",
         title: |app| {
-            let count = app.state.bench.run.len();
+            let count = app.state.player.run.len();
             say!("All {count} events", "全部 {count} 个事件")
         },
         summary: |_| Text::new("as a table", "表格"),
@@ -45,7 +45,7 @@ static GROUPS: [SectionGroup; 2] = [
 /// The open search or comparison, then the collapsible groups.
 pub fn sections(app: &AppContext) -> Html {
     // Old links name the messages as a section; they are always in the picture now.
-    let open = app.state.bench.section.filter(|section| !section.is_settings() && *section != Section::Messages);
+    let open = app.state.player.section.filter(|section| !section.is_settings() && *section != Section::Messages);
     let alone = open.filter(|section| GROUPS.iter().all(|group| !group.sections.contains(section)));
     let help = app.dispatcher.on(|_: MouseEvent| Action::Help(true));
     html! {
@@ -169,7 +169,7 @@ pub fn content(app: &AppContext, section: Section) -> Html {
 
 /// The number of checked properties, and how many of them the run violates.
 fn checked_summary(app: &AppContext) -> Text {
-    let player = &app.state.bench;
+    let player = &app.state.player;
     let verdicts = &player.run.verdicts;
     let is_violated = |result: &&_| verdict::at_end(result) == verdict::PropertyStatus::Violated;
     let count = verdicts.len();

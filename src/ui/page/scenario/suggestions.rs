@@ -25,9 +25,9 @@ const DOCUMENT_BUTTONS_MAX: usize = 2;
 /// Undo, then the scenario's own suggestions, fixes first. The box keeps its size while they are evaluated.
 #[component]
 pub fn Suggestions(AppProps { app }: &AppProps) -> Html {
-    let player = &app.state.bench;
+    let player = &app.state.player;
     let mut offers = use_trials(app).map(|trials| offers(player, &trials)).unwrap_or_default();
-    let suggestions = player.entry.map_or(&[][..], |spec| spec.0.suggestions);
+    let suggestions = player.scenario_spec.map_or(&[][..], |spec| spec.0.suggestions);
     offers.retain(|offer| suggestions.iter().any(|suggestion| suggestion.name == offer.name));
     let (fixes, others): (Vec<_>, Vec<_>) = offers.iter().partition(|offer| offer.purpose == Purpose::Fix);
     // The icon waits until the suggestion has been tried on this run. Green is kept for a fix that survives the search.
@@ -51,7 +51,7 @@ pub fn Suggestions(AppProps { app }: &AppProps) -> Html {
 /// The full list of actions.
 #[component]
 pub fn ActionList(AppProps { app }: &AppProps) -> Html {
-    let player = &app.state.bench;
+    let player = &app.state.player;
     let trials = use_trials(app);
     // Show nothing until the purposes are known, so that rows do not move.
     let Some(trials) = trials else { return Html::default() };
@@ -86,7 +86,7 @@ fn viewing(app: &AppContext) -> Html {
     let open_legend = Callback::from(move |_: MouseEvent| Drawer::Legend.toggle(&dispatcher, true));
     let dispatcher = app.dispatcher.clone();
     let fill_screen = Callback::from(move |_: MouseEvent| {
-        dispatcher.emit(Action::Sheet(false));
+        dispatcher.emit(Action::ActionList(false));
         present(&dispatcher, false);
     });
     html! {
@@ -116,7 +116,7 @@ const REGROUP_DELAY_MS: u32 = 120;
 /// The effect of each suggestion on the current run; `None` until the first evaluation.
 #[hook]
 fn use_trials(app: &AppContext) -> Option<Rc<[Trial]>> {
-    let player = &app.state.bench;
+    let player = &app.state.player;
     let known = purpose::known(player);
     let slot = *use_memo((), |()| scheduler::slot());
     let found = use_force_update();
@@ -130,8 +130,8 @@ fn use_trials(app: &AppContext) -> Option<Rc<[Trial]>> {
             scheduler::schedule(Priority::Detail, Cost::Renders, slot, move || {
                 let state = dispatcher.state();
                 // Both the buttons and the list schedule this.
-                if !purpose::is_current(&state.bench) {
-                    purpose::find_out(&state.bench);
+                if !purpose::is_current(&state.player) {
+                    purpose::find_out(&state.player);
                 }
                 found.force_update();
                 false
@@ -199,7 +199,7 @@ fn common_actions(app: &AppContext, purpose: Purpose) -> Vec<Html> {
         Purpose::Break if may_change => vec![fault_menu_button(app), draw_fault(app)],
         // An untimed run has no times at which to schedule events.
         Purpose::Ask if may_change => {
-            let in_time = state.bench.run.scenario.schedule.is_none();
+            let in_time = state.player.run.scenario.schedule.is_none();
             let what_next = in_time.then(|| next_event_button(app));
             what_next.into_iter().chain([section_button(app, Section::Explore, &words::SEARCH_OTHERWISE)]).collect()
         }
@@ -212,7 +212,7 @@ const WHAT_NEXT: Text = Text::new("What can happen next?", "接下来可能发�
 
 /// Manual scheduling needs a complete, timed run that was simulated on the main thread.
 fn can_schedule(app: &AppContext) -> bool {
-    let run = &app.state.bench.run;
+    let run = &app.state.player.run;
     !app.state.frame.read_only && run.scenario.schedule.is_none() && !run.is_remote() && !partial_run::is_begun(run)
 }
 
@@ -229,18 +229,18 @@ fn next_event_button(app: &AppContext) -> Html {
 fn fault_menu_button(app: &AppContext) -> Html {
     let dispatcher = app.dispatcher.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
-        dispatcher.emit(Action::Sheet(false));
-        dispatcher.emit(Action::Point(targets::at_selection(&dispatcher.state().bench)));
+        dispatcher.emit(Action::ActionList(false));
+        dispatcher.emit(Action::Point(targets::at_selection(&dispatcher.state().player)));
     });
     html! { <button class="row muted" id="something-else" {onclick}><span>{ app.text(&words::SOMETHING_ELSE) }</span></button> }
 }
 
 /// Makes touch drags draw faults instead of scrolling.
 fn draw_fault(app: &AppContext) -> Html {
-    let breaking = app.state.bench.breaking;
+    let breaking = app.state.player.breaking;
     let dispatcher = app.dispatcher.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
-        dispatcher.emit(Action::Sheet(false));
+        dispatcher.emit(Action::ActionList(false));
         dispatcher.emit(Action::Break(!breaking));
     });
     html! {
@@ -252,10 +252,10 @@ fn draw_fault(app: &AppContext) -> Html {
 
 /// Opens and focuses a section below the run.
 fn section_button(app: &AppContext, section: Section, name: &Text) -> Html {
-    let open = app.state.bench.section == Some(section);
+    let open = app.state.player.section == Some(section);
     let dispatcher = app.dispatcher.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
-        dispatcher.emit(Action::Sheet(false));
+        dispatcher.emit(Action::ActionList(false));
         dispatcher.emit(Action::Open((!open).then_some(section)));
         environment::focus_when_rendered(SECTION_ID);
     });

@@ -14,7 +14,7 @@ use faultline_text::{Language, Text};
 use yew::prelude::*;
 
 pub fn summary(app: &AppContext) -> Html {
-    html! { <Summary run={app.state.bench.run.clone()} language={app.language()} /> }
+    html! { <Summary run={app.state.player.run.clone()} language={app.language()} /> }
 }
 
 /// Why a user's program fails, as its steps say it. The monitor has only a line and all the values that it has read.
@@ -53,7 +53,7 @@ fn Summary(RunProps { run, language }: &RunProps) -> Html {
 
 /// The measures that answer the run's question, if any.
 pub fn figures(app: &AppContext) -> Option<Html> {
-    let run = &app.state.bench.run;
+    let run = &app.state.player.run;
     let has_some = !run.scenario.protocol.answering(&run.scenario.values).is_empty();
     has_some.then(|| html! { <Figures run={run.clone()} language={app.language()} /> })
 }
@@ -72,7 +72,7 @@ fn Figures(RunProps { run, language }: &RunProps) -> Html {
 
 /// The faults that never triggered, each with its reason. For an incomplete run they are not known yet.
 pub fn untriggered_faults(app: &AppContext) -> Option<Html> {
-    let run = &app.state.bench.run;
+    let run = &app.state.player.run;
     let has_some = untriggered(run).next().is_some() && !is_begun(run);
     has_some.then(|| html! { <Untriggered run={run.clone()} language={app.language()} /> })
 }

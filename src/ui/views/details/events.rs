@@ -206,7 +206,7 @@ fn draw_row(ctx: &ViewContext, table: &Table, causes: &Causes, row: u32, event: 
     let step = ctx.run.trace.event(event);
     let is_current = event == ctx.cursor;
     let sort = match step.kind {
-        StepKind::Strike(_) | StepKind::Heal(_) => Some("fault-row"),
+        StepKind::Inject(_) | StepKind::Heal(_) => Some("fault-row"),
         StepKind::Lose(..) => Some("loss-row"),
         _ => None,
     };

@@ -187,7 +187,7 @@ fn draw_sum(ctx: &ViewContext, sum: &ConservedSum) -> Html {
     let now = sum.now;
     let expected = sum.expected;
     let difference = signed(now - expected);
-    let (class, content) = match (now == expected, sum.under_way) {
+    let (class, content) = match (now == expected, sum.in_progress) {
         (true, _) => ("sum", Text::new("conserved", "守恒")),
         (false, true) => (
             "sum way",

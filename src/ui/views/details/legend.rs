@@ -69,7 +69,7 @@ static LIVE: [Mark; 3] = [
 
 #[component]
 pub fn Legend(AppProps { app }: &AppProps) -> Html {
-    let run = &app.state.bench.run;
+    let run = &app.state.player.run;
     let kinds = use_memo(run.clone(), |run| {
         run.trace.messages.iter().map(|message| message.name.kind).collect::<SortedSet<&'static str>>()
     });

@@ -96,7 +96,8 @@ fn button(table: &Owners, index: u16, owner: &Owner) -> Html {
     };
     // A crashed node cannot join or leave by itself.
     let down = table.ctx.scene.nodes.get(node.index()).is_none_or(|scene| scene.status == Status::Down);
-    let fault = Fault::Intervention { node, place: InjectionPoint::At(table.ctx.at()), key, arguments: Vec::new() };
+    let fault =
+        Fault::CustomFault { node, injection_point: InjectionPoint::At(table.ctx.at()), key, arguments: Vec::new() };
     let change = ScenarioEdit::Add(vec![fault]);
     let previewed = |index: Option<u16>, change: Option<ScenarioEdit>| {
         let description = table.on_preview.clone();

@@ -29,13 +29,13 @@ struct Drawn {
 /// Fills its parent's width.
 #[component]
 pub fn PairView(AppProps { app }: &AppProps) -> Html {
-    let player = &app.state.bench;
+    let player = &app.state.player;
     let container = use_node_ref();
     let size = use_size(&container);
     use_page_following(app, size.is_some());
 
     // The figure's editor covers this view, and must not wait for it after each edit.
-    let runs = (player.run.clone(), player.compared.clone(), player.beside.clone(), player.unfolded.clone());
+    let runs = (player.run.clone(), player.compared.clone(), player.saved_run.clone(), player.unfolded.clone());
     let runs = (!app.state.shares).then_some(runs);
     let drawn = use_memo((runs, size.map(|(width, _)| width), app.language()), |(_, width, _)| draw(app, (*width)?));
     let header_px = (*drawn).as_ref().map(|drawn| drawn.header.as_ref().map_or(0.0, |(_, height)| *height));
@@ -86,7 +86,7 @@ pub fn PairView(AppProps { app }: &AppProps) -> Html {
 }
 
 fn draw(app: &AppContext, width: i32) -> Option<Drawn> {
-    let player = &app.state.bench;
+    let player = &app.state.player;
     let pair = Pair::of(&player.run, player.outline(), player.other_run()?);
     let PairPicture { width, bands, .. } = PairPicture::of(&pair, width.into(), app.language());
     let picture = |band: &Band| svg(width, band.strip.height, &band.strip.svg);

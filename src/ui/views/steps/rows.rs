@@ -17,7 +17,7 @@ use yew::prelude::*;
 const NUMBER_PX: f64 = 36.0;
 
 pub(super) fn list(app: &AppContext, pictures: &[Html]) -> Html {
-    let player = &app.state.bench;
+    let player = &app.state.player;
     let outline = player.outline();
     let reached = outline.reached(player.cursor);
     let current = current_row(player);
@@ -68,7 +68,7 @@ fn on_click(dispatcher: &Dispatcher, index: usize) -> Callback<MouseEvent> {
     let dispatcher = dispatcher.clone();
     Callback::from(move |event: MouseEvent| {
         let state = dispatcher.state();
-        let Some(row) = state.bench.outline().rows.get(index) else { return };
+        let Some(row) = state.player.outline().rows.get(index) else { return };
         let Some(item) = event.target_dyn_into::<Element>().and_then(|target| target.closest("li").ok()?) else {
             return;
         };
@@ -78,7 +78,7 @@ fn on_click(dispatcher: &Dispatcher, index: usize) -> Callback<MouseEvent> {
         let x = f64::from(event.client_x());
         if row.number.is_some() && x > bounds.left + NUMBER_PX {
             let anchor = Anchor { left: x, width: 0.0, ..bounds };
-            dispatcher.emit(Action::Point(Pointing { targets: state.bench.targets_of(row), anchor }));
+            dispatcher.emit(Action::Point(Pointing { targets: state.player.targets_of(row), anchor }));
         }
     })
 }

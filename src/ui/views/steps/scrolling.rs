@@ -40,7 +40,7 @@ pub fn scroll_past_playhead(container: &NodeRef, header_px: Option<f64>) {
 /// Keeps the current row of a whole figure in the window. A new run starts at its first step, unless its link names another.
 #[hook]
 pub fn use_page_following(app: &AppContext, has_rows: bool) {
-    let player = &app.state.bench;
+    let player = &app.state.player;
     let may_scroll = app.state.is_figure_whole() && player.popover.is_none();
     let is_linked = player.placed.is_some();
     let previous = use_mut_ref(|| None);

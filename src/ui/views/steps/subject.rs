@@ -20,7 +20,7 @@ pub struct SubjectProps {
 
 #[component]
 pub fn SubjectView(SubjectProps { app, subject, room, docks_up_to }: &SubjectProps) -> Html {
-    let player = &app.state.bench;
+    let player = &app.state.player;
     let fitted = use_memo((subject.clone(), *room), |(subject, room)| {
         Shared::new(Subject::clone(subject).within(room.map_or(f64::INFINITY, f64::from)))
     });
@@ -40,7 +40,7 @@ pub fn SubjectView(SubjectProps { app, subject, room, docks_up_to }: &SubjectPro
 /// Fills its parent.
 #[component]
 pub fn SubjectAlone(AppProps { app }: &AppProps) -> Html {
-    let player = &app.state.bench;
+    let player = &app.state.player;
     let container = use_node_ref();
     let (width, height) = use_size(&container).unzip();
     let room = height.filter(|_| !app.state.is_figure_whole());

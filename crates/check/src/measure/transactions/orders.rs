@@ -101,7 +101,7 @@ fn add_decisions(run: &Finished, orders: &mut SortedMap<Subject, Order>) {
                 continue;
             }
             StepKind::Durable(last) => log.iter().position(|record| *record == last).map_or(0, |position| position + 1),
-            StepKind::Strike(fault) => match faults.get(usize::from(fault)) {
+            StepKind::Inject(fault) => match faults.get(usize::from(fault)) {
                 Some(Fault::Crash { .. }) => log.len(),
                 Some(Fault::PowerLoss { kept, .. }) => {
                     log.truncate(*kept as usize);

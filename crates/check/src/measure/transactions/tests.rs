@@ -134,7 +134,7 @@ impl Role for Idle {
     }
     fn receive(&mut self, _: NodeId, _: &Idle, _: &mut Turn<Idle>) {}
     fn fire(&mut self, _: &Idle, _: &mut Turn<Idle>) {}
-    fn face(&self, _: &Diskless) -> NodeStatus {
+    fn status(&self, _: &Diskless) -> NodeStatus {
         NodeStatus::new("Idle", "空闲", StatusKind::Idle)
     }
 }
@@ -258,18 +258,18 @@ fn different_decisions_diverge_forever() {
 #[test]
 fn a_crash_keeps_unsynced_decisions_and_a_power_loss_only_the_first() {
     use faultline_sim::fault::InjectionPoint;
-    let place = InjectionPoint::At(Instant::START);
+    let injection_point = InjectionPoint::At(Instant::START);
     let builder = |fault: Fault| {
         let mut builder = TraceBuilder::default();
         builder.passes(0, CLIENT, COORDINATOR, Tone::Request);
         builder.write(6, COORDINATOR, Tone::Reply);
         builder.write(6, COORDINATOR, Tone::Decision(Outcome::Commit));
-        builder.step(8, COORDINATOR, StepKind::Strike(0));
+        builder.step(8, COORDINATOR, StepKind::Inject(0));
         decision_total(&builder, &[fault]).0
     };
-    assert_eq!(builder(Fault::Crash { node: COORDINATOR, place }), ended(8));
-    assert_eq!(builder(Fault::PowerLoss { node: COORDINATOR, place, kept: 2 }), ended(8));
-    assert_eq!(builder(Fault::PowerLoss { node: COORDINATOR, place, kept: 1 }), ongoing(100));
+    assert_eq!(builder(Fault::Crash { node: COORDINATOR, injection_point }), ended(8));
+    assert_eq!(builder(Fault::PowerLoss { node: COORDINATOR, injection_point, kept: 2 }), ended(8));
+    assert_eq!(builder(Fault::PowerLoss { node: COORDINATOR, injection_point, kept: 1 }), ongoing(100));
 }
 
 #[test]

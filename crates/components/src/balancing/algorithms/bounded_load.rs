@@ -54,7 +54,7 @@ impl Bounds {
 }
 
 impl Balancer for BoundedLoad {
-    fn aims(&self) -> &'static [Guarantee] {
+    fn guarantees(&self) -> &'static [Guarantee] {
         &[Guarantee::KeysStay, Guarantee::BoundedLoad]
     }
 

@@ -47,7 +47,7 @@ pub(super) fn position(key: &[u8]) -> u64 {
 }
 
 impl Balancer for DubboRing {
-    fn aims(&self) -> &'static [Guarantee] {
+    fn guarantees(&self) -> &'static [Guarantee] {
         &[Guarantee::KeysStay]
     }
 

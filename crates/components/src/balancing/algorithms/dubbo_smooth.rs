@@ -21,7 +21,7 @@ struct Turn {
 }
 
 impl Balancer for DubboSmooth {
-    fn aims(&self) -> &'static [Guarantee] {
+    fn guarantees(&self) -> &'static [Guarantee] {
         &[Guarantee::WeightedCycles]
     }
 

@@ -60,7 +60,7 @@ fn points(fleet: &Fleet, size_min: u128) -> Vec<Point> {
 }
 
 impl Balancer for EnvoyRing {
-    fn aims(&self) -> &'static [Guarantee] {
+    fn guarantees(&self) -> &'static [Guarantee] {
         &[Guarantee::KeysStay]
     }
 

@@ -31,7 +31,7 @@ fn bytes(key: &[u8]) -> Vec<u8> {
 }
 
 impl Balancer for IpHash {
-    fn aims(&self) -> &'static [Guarantee] {
+    fn guarantees(&self) -> &'static [Guarantee] {
         &[Guarantee::KeysStay]
     }
 

@@ -35,7 +35,7 @@ pub struct Jump {
 }
 
 impl Balancer for Jump {
-    fn aims(&self) -> &'static [Guarantee] {
+    fn guarantees(&self) -> &'static [Guarantee] {
         &[Guarantee::KeysStay]
     }
 

@@ -50,7 +50,7 @@ impl Ketama {
 }
 
 impl Balancer for Ketama {
-    fn aims(&self) -> &'static [Guarantee] {
+    fn guarantees(&self) -> &'static [Guarantee] {
         &[Guarantee::KeysStay]
     }
 

@@ -14,7 +14,7 @@ use serde::Serialize;
 pub struct LeastActive;
 
 impl Balancer for LeastActive {
-    fn aims(&self) -> &'static [Guarantee] {
+    fn guarantees(&self) -> &'static [Guarantee] {
         &[Guarantee::LeastBusy]
     }
 

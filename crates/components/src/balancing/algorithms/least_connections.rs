@@ -21,7 +21,7 @@ fn compare(one: &Provider, other: &Provider) -> std::cmp::Ordering {
 }
 
 impl Balancer for LeastConnections {
-    fn aims(&self) -> &'static [Guarantee] {
+    fn guarantees(&self) -> &'static [Guarantee] {
         &[Guarantee::LeastBusyByWeight]
     }
 

@@ -93,7 +93,7 @@ fn fill(fleet: &Fleet, size: u64) -> Vec<Index> {
 }
 
 impl Balancer for Maglev {
-    fn aims(&self) -> &'static [Guarantee] {
+    fn guarantees(&self) -> &'static [Guarantee] {
         &[Guarantee::KeysStay]
     }
 

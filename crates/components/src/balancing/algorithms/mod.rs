@@ -281,8 +281,8 @@ impl Picker {
 }
 
 impl Balancer for Picker {
-    fn aims(&self) -> &'static [Guarantee] {
-        self.inner().aims()
+    fn guarantees(&self) -> &'static [Guarantee] {
+        self.inner().guarantees()
     }
 
     fn pick(&mut self, request: &Request, fleet: &Fleet) -> Option<Index> {

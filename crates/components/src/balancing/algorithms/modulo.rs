@@ -16,7 +16,7 @@ pub struct Modulo {
 }
 
 impl Balancer for Modulo {
-    fn aims(&self) -> &'static [Guarantee] {
+    fn guarantees(&self) -> &'static [Guarantee] {
         &[Guarantee::KeysStay]
     }
 

@@ -15,7 +15,7 @@ pub struct NaiveWeighted {
 }
 
 impl Balancer for NaiveWeighted {
-    fn aims(&self) -> &'static [Guarantee] {
+    fn guarantees(&self) -> &'static [Guarantee] {
         &[Guarantee::WeightedCycles]
     }
 

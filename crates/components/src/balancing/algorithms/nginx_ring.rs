@@ -52,7 +52,7 @@ impl NginxRing {
 }
 
 impl Balancer for NginxRing {
-    fn aims(&self) -> &'static [Guarantee] {
+    fn guarantees(&self) -> &'static [Guarantee] {
         &[Guarantee::KeysStay]
     }
 

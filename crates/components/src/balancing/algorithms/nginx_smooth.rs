@@ -59,7 +59,7 @@ impl NginxSmooth {
 }
 
 impl Balancer for NginxSmooth {
-    fn aims(&self) -> &'static [Guarantee] {
+    fn guarantees(&self) -> &'static [Guarantee] {
         &[Guarantee::WeightedCycles]
     }
 

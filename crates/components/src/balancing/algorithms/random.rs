@@ -9,7 +9,7 @@ use serde::Serialize;
 pub struct Random;
 
 impl Balancer for Random {
-    fn aims(&self) -> &'static [Guarantee] {
+    fn guarantees(&self) -> &'static [Guarantee] {
         &[]
     }
 

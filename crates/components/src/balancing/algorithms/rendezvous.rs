@@ -17,7 +17,7 @@ pub struct Rendezvous {
 }
 
 impl Balancer for Rendezvous {
-    fn aims(&self) -> &'static [Guarantee] {
+    fn guarantees(&self) -> &'static [Guarantee] {
         &[Guarantee::KeysStay]
     }
 

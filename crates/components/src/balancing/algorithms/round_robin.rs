@@ -11,7 +11,7 @@ pub struct RoundRobin {
 }
 
 impl Balancer for RoundRobin {
-    fn aims(&self) -> &'static [Guarantee] {
+    fn guarantees(&self) -> &'static [Guarantee] {
         &[Guarantee::EqualCycles]
     }
 

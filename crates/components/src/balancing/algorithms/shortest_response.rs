@@ -21,7 +21,7 @@ fn estimate(provider: &Provider) -> u64 {
 }
 
 impl Balancer for ShortestResponse {
-    fn aims(&self) -> &'static [Guarantee] {
+    fn guarantees(&self) -> &'static [Guarantee] {
         // Not `LeastBusy`: a fast provider may have more in flight and still respond first.
         &[]
     }

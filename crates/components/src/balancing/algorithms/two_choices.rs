@@ -19,7 +19,7 @@ pub struct TwoChoices {
 }
 
 impl Balancer for TwoChoices {
-    fn aims(&self) -> &'static [Guarantee] {
+    fn guarantees(&self) -> &'static [Guarantee] {
         // Not `LeastBusy`: the least loaded provider may not be sampled.
         &[]
     }

@@ -12,7 +12,7 @@ use serde::Serialize;
 pub struct WeightedRandom;
 
 impl Balancer for WeightedRandom {
-    fn aims(&self) -> &'static [Guarantee] {
+    fn guarantees(&self) -> &'static [Guarantee] {
         &[]
     }
 

@@ -296,7 +296,7 @@ impl<M: Carries<Message<B>>, B: Body + Named> Role for Server<M, B> {
         }
     }
 
-    fn intervene(&mut self, key: &str, arguments: &[u32], turn: &mut Turn<Self>) -> bool {
+    fn on_custom_fault(&mut self, key: &str, arguments: &[u32], turn: &mut Turn<Self>) -> bool {
         let (GROW, &[partitions]) = (key, arguments) else { return false };
         if partitions <= self.partitions() {
             return false;
@@ -308,7 +308,7 @@ impl<M: Carries<Message<B>>, B: Body + Named> Role for Server<M, B> {
         true
     }
 
-    fn face(&self, _disk: &Log<B>) -> NodeStatus {
+    fn status(&self, _disk: &Log<B>) -> NodeStatus {
         let rebalances = self.setup.ownership != Ownership::Locks && self.group.phase != Phase::Stable;
         match self.log.lag() {
             _ if rebalances => NodeStatus::new("Rebalancing", "重平衡", StatusKind::Waiting),

@@ -51,7 +51,7 @@ impl<M: Carries<Message>> Server<M> {
         self.replication.rounds += 1;
         let number = self.replication.rounds;
         for replica in &self.replicas {
-            turn.send_connected(*replica, M::carrying(Message::HowFar { number }));
+            turn.send_connected(*replica, M::carrying(Message::GetAck { number }));
         }
     }
 
@@ -87,7 +87,7 @@ impl<M: Carries<Message>> Server<M> {
 
     fn reply_to_wait(&self, waiting: &Waiting, turn: &mut Turn<Self>) {
         let reply = Reply::Integer(waiting.have.len() as i64);
-        turn.send(waiting.client, M::carrying(Message::Answer { number: waiting.number, reply }));
+        turn.send(waiting.client, M::carrying(Message::Response { number: waiting.number, reply }));
     }
 
     pub(super) fn check_replicas(&mut self, turn: &mut Turn<Self>) {

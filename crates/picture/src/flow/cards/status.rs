@@ -35,11 +35,11 @@ impl Badge {
             return Badge { word: alert, class: "wrong" };
         }
 
-        let Some(status) = state.and_then(|state| state.face.as_ref()) else {
+        let Some(status) = state.and_then(|state| state.role_status.as_ref()) else {
             return Badge::new("Up", "正常", "idle");
         };
         let band = card.and_then(|card| card.band.as_ref()).map(|band| band.kind);
-        let class = match (band, status.mood) {
+        let class = match (band, status.kind) {
             (Some(BandKind::Leader), _) => "leader",
             (Some(BandKind::FalseBelief), _) | (_, StatusKind::Waiting) => "waiting",
             (_, StatusKind::Holding) => "held",
@@ -68,10 +68,10 @@ pub fn status(run: &Run, scene: &Scene, node: NodeId) -> Text {
 
 /// Whether a node is on the minority side of a partition: the one with the fewest voters, then servers, then nodes.
 pub(super) fn is_partitioned(run: &Run, scene: &Scene, node: NodeId) -> bool {
-    for (fault, steps) in run.scenario.faults.iter().zip(&run.trace.struck) {
+    for (fault, steps) in run.scenario.faults.iter().zip(&run.trace.injected) {
         let Fault::Partition { groups, .. } = fault else { continue };
         let Some(&last) = steps.iter().rfind(|step| run.trace.event_of(**step) <= scene.event) else { continue };
-        if !matches!(run.trace.steps[last as usize].kind, StepKind::Strike(_)) {
+        if !matches!(run.trace.steps[last as usize].kind, StepKind::Inject(_)) {
             continue;
         }
 

@@ -66,7 +66,7 @@ fn list(
             area.y += area.height + GAP_PX;
         }
 
-        let class = match item.mood {
+        let class = match item.kind {
             StatusKind::Idle => "idle",
             StatusKind::Waiting => "waiting",
             StatusKind::Holding => "holds",

@@ -451,14 +451,14 @@ impl Role for Balancer {
         }
     }
 
-    fn face(&self, _disk: &Diskless) -> NodeStatus {
+    fn status(&self, _disk: &Diskless) -> NodeStatus {
         if self.fleet.available().next().is_none() {
-            return NodeStatus { word: Text::new("No upstream", "无可用节点"), mood: StatusKind::Waiting };
+            return NodeStatus { word: Text::new("No upstream", "无可用节点"), kind: StatusKind::Waiting };
         }
         if self.awaited.is_empty() {
-            NodeStatus { word: Text::new("Ready", "就绪"), mood: StatusKind::Idle }
+            NodeStatus { word: Text::new("Ready", "就绪"), kind: StatusKind::Idle }
         } else {
-            NodeStatus { word: Text::new("Forwarding", "请求处理中"), mood: StatusKind::Busy }
+            NodeStatus { word: Text::new("Forwarding", "请求处理中"), kind: StatusKind::Busy }
         }
     }
 }

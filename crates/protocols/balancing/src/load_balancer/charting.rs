@@ -121,7 +121,7 @@ impl Charting for Load {
                 }
             }
             (StepKind::Disconnected(peer), _) => self.abandon_calls(seen.node, Some(peer), seen.at),
-            (StepKind::Strike(fault), _) if self.killing.get(usize::from(fault)) == Some(&true) => {
+            (StepKind::Inject(fault), _) if self.killing.get(usize::from(fault)) == Some(&true) => {
                 self.abandon_calls(seen.node, None, seen.at);
                 if let Some(provider) = self.provider(seen.node) {
                     provider.concurrency = 0;

@@ -155,7 +155,7 @@ impl Role for Client {
         self.schedule_next(turn);
     }
 
-    fn intervene(&mut self, key: &str, arguments: &[u32], turn: &mut Turn) -> bool {
+    fn on_custom_fault(&mut self, key: &str, arguments: &[u32], turn: &mut Turn) -> bool {
         let arrival = Arrival(self.next);
         match (key, arguments) {
             ("send", _) if self.setup.settings.is_sandbox => {
@@ -191,14 +191,14 @@ impl Role for Client {
         }
     }
 
-    fn face(&self, _disk: &Diskless) -> NodeStatus {
+    fn status(&self, _disk: &Diskless) -> NodeStatus {
         if self.lost_its_memory {
-            return NodeStatus { word: Text::new("Restarted", "已重启"), mood: StatusKind::Idle };
+            return NodeStatus { word: Text::new("Restarted", "已重启"), kind: StatusKind::Idle };
         }
         if self.awaited.is_empty() {
-            NodeStatus { word: Text::new("Idle", "空闲"), mood: StatusKind::Idle }
+            NodeStatus { word: Text::new("Idle", "空闲"), kind: StatusKind::Idle }
         } else {
-            NodeStatus { word: Text::new("Waiting", "等待中"), mood: StatusKind::Waiting }
+            NodeStatus { word: Text::new("Waiting", "等待中"), kind: StatusKind::Waiting }
         }
     }
 }

@@ -145,8 +145,9 @@ mod tests {
     use faultline_sim::show::Panel;
 
     fn scenario(id: &str) -> Scenario {
-        let entry: &'static ScenarioSpec = LoadBalancer.entries().iter().find(|entry| entry.id == id).unwrap();
-        Listed { protocol: &LoadBalancer, entry }.scenario()
+        let scenario_spec: &'static ScenarioSpec =
+            LoadBalancer.scenarios().iter().find(|scenario_spec| scenario_spec.id == id).unwrap();
+        Listed { protocol: &LoadBalancer, scenario_spec }.scenario()
     }
 
     /// `None` before the balancer has started.
@@ -318,7 +319,7 @@ mod tests {
     /// The hashing view may offer only declared custom faults and selectable algorithms.
     #[test]
     fn hashing_refers_to_declared_custom_faults_and_algorithms() {
-        let declared = |key: &str| LoadBalancer.interventions().iter().any(|custom_fault| custom_fault.key == key);
+        let declared = |key: &str| LoadBalancer.custom_faults().iter().any(|custom_fault| custom_fault.key == key);
         assert!(declared(HASHING.join) && declared(HASHING.leave));
         let parameter = LoadBalancer.parameters().iter().find(|parameter| parameter.key == HASHING.algorithm).unwrap();
         for word in HASHING.beside.iter().chain([&HASHING.with_a_ring]) {

@@ -117,7 +117,7 @@ impl Counts {
                 }
                 StepKind::Deliver(index) => counts.delivered(step.node, trace.message(index).payload.get(), step.at),
                 StepKind::Disconnected(peer) if step.node == CLIENT => counts.disconnected(peer),
-                StepKind::Strike(fault) => {
+                StepKind::Inject(fault) => {
                     if let Some(Fault::Crash { .. } | Fault::PowerLoss { .. }) = faults.get(usize::from(fault)) {
                         counts.at_once.remove(&step.node);
                     }

@@ -100,7 +100,7 @@ impl Definition for LoadBalancer {
     const SUMMARY: Text = words::SUMMARY;
     const MODELLED: &'static [Text] = words::MODELLED;
     const NOT_MODELLED: &'static [Text] = words::NOT_MODELLED;
-    const INTERVENTIONS: &'static [CustomFault] = CUSTOM_FAULTS;
+    const CUSTOM_FAULTS: &'static [CustomFault] = CUSTOM_FAULTS;
     const OPERATIONS: &'static [CustomFault] = operations::OPERATIONS;
     const PROPERTIES: &'static [Property] = properties::PROPERTIES;
     const TERMS: &'static [Term] = words::TERMS;
@@ -115,7 +115,7 @@ impl Definition for LoadBalancer {
     ];
     const KEY_TIMEOUTS: &'static [&'static str] = &["timeout", "check-every"];
     const NATURAL_LIMITS: &'static [&'static str] = &["ejected-percent"];
-    const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
+    const SCENARIOS: &'static [ScenarioSpec] = scenarios::ENTRIES;
     const SANDBOXES: &'static [Sandbox] = scenarios::SANDBOXES;
     const TIMEOUT_TIMERS: &'static [&'static str] = &["unanswered", "try-again"];
     const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
@@ -179,7 +179,7 @@ impl Definition for LoadBalancer {
         Some((values, time_limit))
     }
 
-    fn is_judged(settings: &Settings, property: &Property) -> bool {
+    fn is_checked(settings: &Settings, property: &Property) -> bool {
         let guarantee = match property.id {
             // A failover interrupts a cycle, and that is no failure of the balancer.
             id if id == properties::property::EXACT_CYCLES.id && settings.is_sandbox => return false,

@@ -33,7 +33,7 @@ pub(super) fn narrate(context: &EventContext) -> Option<Text> {
             arrived.or_else(finished).or_else(|| event.fired(*timer.get()?))
         }
         StepKind::Disconnected(peer) => event.disconnected(peer),
-        StepKind::Strike(_) => event.operation().or_else(|| event.fault()),
+        StepKind::Inject(_) => event.operation().or_else(|| event.fault()),
         _ => None,
     }
 }

@@ -142,7 +142,7 @@ impl Role for Provider {
         }
     }
 
-    fn intervene(&mut self, key: &str, _arguments: &[u32], turn: &mut Turn) -> bool {
+    fn on_custom_fault(&mut self, key: &str, _arguments: &[u32], turn: &mut Turn) -> bool {
         let (message, member) = match key {
             "join" => (Message::Join, true),
             "leave" => (Message::Leave, false),
@@ -155,17 +155,17 @@ impl Role for Provider {
         changes
     }
 
-    fn face(&self, _disk: &Diskless) -> NodeStatus {
+    fn status(&self, _disk: &Diskless) -> NodeStatus {
         let (settings, index) = self.setup;
         let factor = settings.slowness(index);
         match (self.load(), self.member) {
-            ((0, _), false) => NodeStatus { word: Text::new("Offline", "未注册"), mood: StatusKind::Idle },
+            ((0, _), false) => NodeStatus { word: Text::new("Offline", "未注册"), kind: StatusKind::Idle },
             _ if factor > 1 && settings.is_sandbox => {
-                NodeStatus { word: say!("{factor}× slower", "慢 {factor} 倍"), mood: StatusKind::Waiting }
+                NodeStatus { word: say!("{factor}× slower", "慢 {factor} 倍"), kind: StatusKind::Waiting }
             }
-            ((0, _), true) => NodeStatus { word: Text::new("Idle", "空闲"), mood: StatusKind::Idle },
-            ((_, 0), _) => NodeStatus { word: Text::new("Serving", "处理中"), mood: StatusKind::Busy },
-            _ => NodeStatus { word: Text::new("Saturated", "有请求排队"), mood: StatusKind::Waiting },
+            ((0, _), true) => NodeStatus { word: Text::new("Idle", "空闲"), kind: StatusKind::Idle },
+            ((_, 0), _) => NodeStatus { word: Text::new("Serving", "处理中"), kind: StatusKind::Busy },
+            _ => NodeStatus { word: Text::new("Saturated", "有请求排队"), kind: StatusKind::Waiting },
         }
     }
 }

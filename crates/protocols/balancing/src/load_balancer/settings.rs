@@ -376,7 +376,7 @@ impl Settings {
             | (Guarantee::LeastBusy, Guarantee::LeastBusyByWeight) => has_equal_weights,
             _ => aimed == guarantee,
         };
-        picker.aims().iter().any(|aimed| is_same(*aimed))
+        picker.guarantees().iter().any(|aimed| is_same(*aimed))
     }
 
     /// The reason why these values are incompatible, if any.

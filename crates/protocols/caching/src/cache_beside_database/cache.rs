@@ -69,7 +69,7 @@ impl Cache {
             self.tracked.insert(from);
         }
         let is_marked = self.memory.peek(Key::Marker.name(), now).is_some();
-        let vivify = (self.settings.way == Strategy::Lease).then_some(LEASE_SECONDS);
+        let vivify = (self.settings.strategy == Strategy::Lease).then_some(LEASE_SECONDS);
         let get = Command::Get { key: self.settings.read_key().name().into(), vivify, recache: None };
         let Reply::Value { value, unique, lease, .. } = self.memory.execute_meta(&get, now) else {
             return Message::Miss { call, token: None, is_marked };
@@ -99,7 +99,7 @@ impl Cache {
     /// Handles a fill or a set. Returns whether the row was stored.
     fn try_store(&mut self, key: Key, row: Row, token: Option<u64>, seconds: u64, now: LocalTime) -> bool {
         let is_newer = self.row(key, now).is_none_or(|held| row.version > held.version);
-        (is_newer || !self.settings.way.has_versions()) && self.store(key, encode(row), token, seconds, now)
+        (is_newer || !self.settings.strategy.has_versions()) && self.store(key, encode(row), token, seconds, now)
     }
 
     fn respond_to_store(&mut self, to: NodeId, call: Call, key: Key, is_stored: bool, turn: &mut Turn<Cache>) {
@@ -176,7 +176,7 @@ impl Role for Cache {
         }
     }
 
-    fn intervene(&mut self, key: &str, _arguments: &[u32], turn: &mut Turn<Cache>) -> bool {
+    fn on_custom_fault(&mut self, key: &str, _arguments: &[u32], turn: &mut Turn<Cache>) -> bool {
         let read_key = self.settings.read_key();
         match key {
             EVICT if self.memory.peek(read_key.name(), turn.now()).is_some() => {
@@ -196,7 +196,7 @@ impl Role for Cache {
         true
     }
 
-    fn face(&self, _disk: &Diskless) -> NodeStatus {
+    fn status(&self, _disk: &Diskless) -> NodeStatus {
         match self.memory.kept(self.settings.read_key().name()).map(|value| decode(value)) {
             Some(Some(_)) => NodeStatus::new("Up", "正常", StatusKind::Idle),
             Some(None) => NodeStatus::new("Leased", "已发租约", StatusKind::Waiting),

@@ -137,10 +137,10 @@ fn cache_card(view: &View, world: &World, node: NodeId, cache: Option<&Cache>, s
     if key == Key::List {
         card = card.with(PRICE, compared(view, row(Key::Product).map(|row| row.price)));
     }
-    if settings.way.has_versions() {
+    if settings.strategy.has_versions() {
         card = card.optional(VERSION, row(key).map(|row| literal(row.version)));
     }
-    if settings.way == Strategy::Lease {
+    if settings.strategy == Strategy::Lease {
         card = card.optional(leased.short.clone(), is_leased.then_some(Text::new("granted", "已发出")));
     }
     if settings.fill_from == FillFrom::Marker {
@@ -158,7 +158,7 @@ fn database_card(view: &View, database: Option<&Database>, log: &Log, settings: 
         .with(PRICE, compared(view, Some(row.price)))
         .optional(Text::new("pending", "未提交"), pending.map(literal))
         .band(Some(price_band(view, row.price)));
-    if settings.way.has_versions() { card.field(VERSION, literal(row.version)) } else { card }
+    if settings.strategy.has_versions() { card.field(VERSION, literal(row.version)) } else { card }
 }
 
 fn writer_card(writer: Option<&Writer>) -> Card {

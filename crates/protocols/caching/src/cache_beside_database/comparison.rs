@@ -65,7 +65,7 @@ pub static COMPARISON: Comparison = Comparison {
         "Update the database, then delete the key, and always set a TTL. Leases or versioned sets reject late fills, and CDC survives a writer crash. Delayed double delete removes only fills that arrive within its delay. With replica reads and one eviction, all nine strategies can leave a stale price until the TTL expires.",
         "先更新数据库再删缓存，并且一定要设置过期时间。租约或带版本号更新能拒绝迟到的回填，订阅 binlog 能应对写服务宕机。延迟双删只能清除第二次删除前到达的回填。如果回源时读的是从库，且发生一次缓存淘汰，九种方案都可能让旧值一直保留到过期。",
     ),
-    ways: &[
+    strategies: &[
         strategy("Update, then delete", "先更新，再删缓存", &["way=delete-after"]),
         strategy("Delete, then update", "先删缓存，再更新", &["way=delete-before"]),
         strategy("Delayed double delete", "延迟双删", &["way=delete-twice"]),

@@ -131,11 +131,11 @@ impl Role for Database {
         }
     }
 
-    fn intervene(&mut self, key: &str, _arguments: &[u32], _turn: &mut Turn<Database>) -> bool {
+    fn on_custom_fault(&mut self, key: &str, _arguments: &[u32], _turn: &mut Turn<Database>) -> bool {
         key == ROLL_BACK && !std::mem::replace(&mut self.rolls_back, true)
     }
 
-    fn face(&self, log: &Log) -> NodeStatus {
+    fn status(&self, log: &Log) -> NodeStatus {
         match self.uncommitted(log) {
             Some(_) => NodeStatus::new("Committing", "提交中", StatusKind::Busy),
             None => NodeStatus::new("Up", "正常", StatusKind::Idle),

@@ -24,7 +24,7 @@ impl Follower {
     fn update_cache(&mut self, turn: &mut Turn<Follower>) {
         let Some(Commit { row, position }) = self.pending.filter(|_| self.attempt < ATTEMPTS_MAX) else { return };
         let call = Call::from(position);
-        let sets = self.settings.way == Strategy::LogSet;
+        let sets = self.settings.strategy == Strategy::LogSet;
         turn.send(self.cache, if sets { Message::Set { row, call } } else { Message::Delete { call } });
         if let Some(timeout) = self.settings.attempt_timeout(self.attempt) {
             turn.set(Timer::Timeout, timeout);
@@ -68,7 +68,7 @@ impl Role for Follower {
         self.update_cache(turn);
     }
 
-    fn face(&self, _disk: &Diskless) -> NodeStatus {
+    fn status(&self, _disk: &Diskless) -> NodeStatus {
         match self.pending {
             Some(_) => NodeStatus::new("Applying", "处理日志", StatusKind::Busy),
             None => NodeStatus::new("Following", "订阅中", StatusKind::Idle),

@@ -12,7 +12,7 @@ pub(super) fn label(message: &Message, context: &EventContext, settings: &Settin
     let command = |long: String, short: String| MessageLabel::new(literal(long), literal(short));
     let read_key = if settings.read_key() == Key::List { "list" } else { "price" };
     let versioned = |Row { price, version }: Row| {
-        if settings.way.has_versions() { format!("{price} v{version}") } else { price.to_string() }
+        if settings.strategy.has_versions() { format!("{price} v{version}") } else { price.to_string() }
     };
     let set = |key: &str, row: Row| command(format!("SET {key} {}", versioned(row)), format!("SET {}", row.price));
     Some(match *message {
@@ -45,7 +45,7 @@ pub(super) fn label(message: &Message, context: &EventContext, settings: &Settin
         Message::Set { row, .. } => set("price", row),
         Message::Stored { .. } => word("stored", "已写入"),
         Message::Refused { .. } => {
-            let long = if settings.way.has_versions() {
+            let long = if settings.strategy.has_versions() {
                 Text::new("rejected: stale version", "拒绝：版本过旧")
             } else {
                 Text::new("rejected: lease revoked", "拒绝：租约已作废")

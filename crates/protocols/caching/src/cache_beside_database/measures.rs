@@ -97,10 +97,10 @@ fn replay(step: Step, node: &mut dyn Node, unsynced: &mut Vec<LocalIndex>, trace
             let count = unsynced.extract_if(.., |written| *written <= record).count();
             node.synced(now, count, effects);
         }
-        StepKind::Strike(fault) => match faults.get(usize::from(fault)) {
+        StepKind::Inject(fault) => match faults.get(usize::from(fault)) {
             Some(Fault::Crash { .. }) => node.crash(std::mem::take(unsynced).len()),
             Some(Fault::PowerLoss { kept, .. }) => node.crash(std::mem::take(unsynced).len().min(*kept as usize)),
-            Some(Fault::Intervention { key, arguments, .. }) => drop(node.intervene(now, key, arguments, effects)),
+            Some(Fault::CustomFault { key, arguments, .. }) => drop(node.on_custom_fault(now, key, arguments, effects)),
             _ => {}
         },
         _ => {}

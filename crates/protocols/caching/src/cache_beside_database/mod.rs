@@ -66,22 +66,22 @@ impl Definition for CacheBesideDatabase {
     const MODELLED: &'static [Text] = words::MODELLED;
     const NOT_MODELLED: &'static [Text] = words::NOT_MODELLED;
     const TERMS: &'static [Term] = words::TERMS;
-    const INTERVENTIONS: &'static [CustomFault] = words::CUSTOM_FAULTS;
+    const CUSTOM_FAULTS: &'static [CustomFault] = words::CUSTOM_FAULTS;
     const OPERATIONS: &'static [CustomFault] = operations::OPERATIONS;
     const PROPERTIES: &'static [Property] = properties::PROPERTIES;
     const EXPIRY_FREE_PROPERTIES: &'static [&'static str] = &[properties::property::AGREES.id];
     const KEY_TIMEOUTS: &'static [&'static str] = &["second-delete"];
-    const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
+    const SCENARIOS: &'static [ScenarioSpec] = scenarios::ENTRIES;
     const SANDBOXES: &'static [Sandbox] = scenarios::SANDBOXES;
     const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
 
-    fn is_judged(settings: &Settings, property: &Property) -> bool {
+    fn is_checked(settings: &Settings, property: &Property) -> bool {
         property.id != property::OWN_WRITE.id || settings.reloads
     }
 
     fn applies(settings: &Settings, key: &str) -> bool {
         match key {
-            "second-delete" => settings.way == strategy::Strategy::DeleteTwice,
+            "second-delete" => settings.strategy == strategy::Strategy::DeleteTwice,
             "reads" | "read-at" | "every" | "write-at" => !settings.is_sandbox,
             "lag" => settings.replica().is_some(),
             _ => true,

@@ -34,7 +34,7 @@ pub fn narrate(context: &EventContext) -> Option<Text> {
         return Some(say!("{here} is ready for the next write", "{here:#}已就绪，可以继续写入"));
     }
 
-    let StepKind::Strike(_) = context.step().kind else { return None };
+    let StepKind::Inject(_) = context.step().kind else { return None };
     if context.ran::<Reader>().is_some_and(|(reader, _)| reader.settings.is_sandbox) {
         return at_reader(context, here);
     }

@@ -37,7 +37,7 @@ fn entry(view: &View, cache: &Cache, key: Key, now: LocalTime) -> Option<QueuedM
         None if cache.is_leased(key, now) => Text::new("leased", "已发放租约"),
         None => cache.memory.peek(key.name(), now).map(|_| Text::new("read from the primary", "回源读主库"))?,
     };
-    Some(QueuedMessage { name: key.name().into(), state, mood: StatusKind::Waiting })
+    Some(QueuedMessage { name: key.name().into(), state, kind: StatusKind::Waiting })
 }
 
 fn queued_message(view: &View, key: Key, row: Row) -> QueuedMessage {
@@ -48,5 +48,5 @@ fn queued_message(view: &View, key: Key, row: Row) -> QueuedMessage {
     } else {
         (say!("price {held}, should be {current}", "价格 {held}，应为 {current}"), Outcome::Abort)
     };
-    QueuedMessage { name: key.name().into(), state, mood: StatusKind::Decided(outcome) }
+    QueuedMessage { name: key.name().into(), state, kind: StatusKind::Decided(outcome) }
 }

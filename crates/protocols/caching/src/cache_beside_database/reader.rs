@@ -211,7 +211,7 @@ impl Role for Reader {
         }
     }
 
-    fn intervene(&mut self, key: &str, _arguments: &[u32], turn: &mut Turn<Reader>) -> bool {
+    fn on_custom_fault(&mut self, key: &str, _arguments: &[u32], turn: &mut Turn<Reader>) -> bool {
         let reads = key == READ && self.settings.is_sandbox;
         if reads {
             self.begin(None, turn);
@@ -219,7 +219,7 @@ impl Role for Reader {
         reads
     }
 
-    fn face(&self, _disk: &Diskless) -> NodeStatus {
+    fn status(&self, _disk: &Diskless) -> NodeStatus {
         // A read whose message was dropped never ends, so a sandbox shows only the latest read.
         let shown = self.pending.last().filter(|read| !self.settings.is_sandbox || read.request.call == self.last_call);
         match (shown.map(|read| read.stage), self.answered.last()) {

@@ -12,8 +12,7 @@ const CLOCK_AT_START: i64 = 100_000;
 settings! {
     pub struct Settings {
         /// The strategy.
-        #[doc(alias = "strategy")]
-        way: Strategy = choice("way")
+        strategy: Strategy = choice("way")
             .named("Strategy", "一致性方案")
             .help("How a write updates or invalidates the cache.", "写请求如何更新或删除缓存。")
             .source(
@@ -213,13 +212,13 @@ impl Settings {
     }
 
     pub fn follower(&self) -> Option<NodeId> {
-        self.way.follows_log().then(|| NodeId(self.replica().unwrap_or(self.database()).0 + 1))
+        self.strategy.follows_log().then(|| NodeId(self.replica().unwrap_or(self.database()).0 + 1))
     }
 
     /// All clients of the cache.
     pub fn clients(&self) -> impl Iterator<Item = NodeId> + use<> {
         let first = self.replica().unwrap_or(self.database()).0 + 1;
-        (0..self.readers).chain(first..first + u8::from(self.way.follows_log()) + self.writers).map(NodeId)
+        (0..self.readers).chain(first..first + u8::from(self.strategy.follows_log()) + self.writers).map(NodeId)
     }
 
     /// The database whose log the replica or the CDC consumer tails.

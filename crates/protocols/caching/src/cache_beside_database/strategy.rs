@@ -71,11 +71,11 @@ impl Strategy {
 
 /// The strategy's steps, adjusted for the remote marker and the selected mistake.
 pub fn recipe(settings: &Settings) -> Vec<Step> {
-    let mut steps = settings.way.steps().to_vec();
+    let mut steps = settings.strategy.steps().to_vec();
     if let [Step::Commit, _, Step::Answer] = steps[..] {
         match settings.mistake {
             // A version is known only after the commit.
-            Mistake::BeforeCommit if settings.way != Strategy::VersionSet => steps.swap(0, 1),
+            Mistake::BeforeCommit if settings.strategy != Strategy::VersionSet => steps.swap(0, 1),
             Mistake::AnswersEarly => steps.swap(1, 2),
             _ => {}
         }

@@ -58,7 +58,7 @@ fn staleness_is_counted_until_deletion_or_expiry() {
 /// This includes fills from a replica, which have no other guarantee.
 #[test]
 fn the_ttl_bounds_staleness_under_every_strategy() {
-    for strategy in COMPARISON.ways {
+    for strategy in COMPARISON.strategies {
         for fault in ["cached=off&delay=r1:fill.100:c+5s", "fill-from=replica", "writers=2&crash=w1@6ms"] {
             let strategy = strategy.parameters[0];
             let run = run(&format!("?{strategy}&{fault}&ttl=2s&reads=20&every=400ms&read-at=2ms"));
@@ -88,7 +88,7 @@ fn the_comparison_supports_its_advice() {
         let fails =
             |link: String| (1..=8).any(|seed| !holds(&Run::of(scenario(&format!("{link}&seed={seed}"))), AGREES));
         COMPARISON
-            .ways
+            .strategies
             .iter()
             .filter(|strategy| fails(strategy.under(load)))
             .map(|strategy| &strategy.parameters[0][4..])

@@ -158,7 +158,7 @@ impl Role for Writer {
         }
     }
 
-    fn intervene(&mut self, key: &str, _arguments: &[u32], turn: &mut Turn<Writer>) -> bool {
+    fn on_custom_fault(&mut self, key: &str, _arguments: &[u32], turn: &mut Turn<Writer>) -> bool {
         let writes = key == WRITE && self.settings.is_sandbox && self.steps.is_empty();
         let Some(price) = self.next_price(turn).filter(|_| writes) else { return false };
 
@@ -169,7 +169,7 @@ impl Role for Writer {
         true
     }
 
-    fn face(&self, _disk: &Diskless) -> NodeStatus {
+    fn status(&self, _disk: &Diskless) -> NodeStatus {
         match self.steps.first() {
             Some(Step::Commit) => NodeStatus::new("Updating", "更新中", StatusKind::Busy),
             Some(Step::Delete) => NodeStatus::new("Deleting", "删缓存", StatusKind::Busy),

@@ -75,7 +75,7 @@ impl Cache {
 
     /// Under stale-while-revalidate the expiry is only logical, so the server never drops an entry.
     pub fn is_gone(&self, expires: LocalTime, now: LocalTime) -> bool {
-        expires <= now && self.settings.way != Strategy::ServeStale
+        expires <= now && self.settings.strategy != Strategy::ServeStale
     }
 
     fn remove(&mut self, key: Key) -> Option<Cached> {
@@ -210,7 +210,7 @@ impl Role for Cache {
         }
     }
 
-    fn intervene(&mut self, key: &str, _arguments: &[u32], turn: &mut Turn<Cache>) -> bool {
+    fn on_custom_fault(&mut self, key: &str, _arguments: &[u32], turn: &mut Turn<Cache>) -> bool {
         let now = turn.now();
         let fresh = self.entries.get(&HOT_KEY).filter(|cached| now < cached.expires);
         let Some(&Cached { item, .. }) = fresh.filter(|_| key == EXPIRE && self.settings.is_sandbox) else {
@@ -221,7 +221,7 @@ impl Role for Cache {
         true
     }
 
-    fn face(&self, _disk: &Diskless) -> NodeStatus {
+    fn status(&self, _disk: &Diskless) -> NodeStatus {
         match (self.waiting(), self.entries.len()) {
             (0, 0) => NodeStatus::new("Empty", "空", StatusKind::Idle),
             (0, _) => NodeStatus::new("Up", "正常", StatusKind::Idle),

@@ -81,7 +81,7 @@ fn instance_card(view: &View, world: &World, node: NodeId, instance: Option<&Ins
     });
     let is_loading_elsewhere =
         || view.all::<Instance>().any(|(other, it)| other != node && it.is_some_and(|it| loads_at(other, it) > 0));
-    let is_redundant = (settings.way.shares() && loads > 1)
+    let is_redundant = (settings.strategy.shares() && loads > 1)
         || (loads > 0 && own_lock.is_some_and(|is_fresh| is_fresh || is_loading_elsewhere()));
     let loading = Text::new("loading", "回源中");
     let band = match (loads, instance.has_lock()) {
@@ -90,7 +90,7 @@ fn instance_card(view: &View, world: &World, node: NodeId, instance: Option<&Ins
         }
         (1.., true) => Some(Band::new(BandKind::Held, Text::new("loading under the lock", "持锁回源"), loading)),
         (1.., false) => Some(Band::new(BandKind::Value, Text::new("querying the database", "回源查库"), loading)),
-        (0, false) if settings.way.locks() && instance.waiters(world.monotonic(node)) > 0 => {
+        (0, false) if settings.strategy.locks() && instance.waiters(world.monotonic(node)) > 0 => {
             Some(Band::new(BandKind::Waiting, Text::new("waiting for the lock", "等锁"), WAITING))
         }
         _ => None,
@@ -131,7 +131,7 @@ fn key_card(
     let fresh = stored.filter(|cached| now < cached.expires);
     let lock = cache.and_then(|cache| cache.locks.get(&key)).filter(|lock| lock.is_held(now));
     let holder = lock.map(|lock| context.display_name(lock.holder));
-    let unlocked = if stored.is_some() && settings.way == Strategy::ServeStale {
+    let unlocked = if stored.is_some() && settings.strategy == Strategy::ServeStale {
         Band::new(BandKind::Value, Text::new("expired, still served", "已过期，仍返回旧值"), EXPIRED)
     } else {
         Band::new(BandKind::Waiting, say!("key {key} missing", "键 {key} 不在缓存"), Text::new("missing", "未缓存"))
@@ -154,7 +154,7 @@ fn key_card(
     if !settings.is_sandbox {
         card = card.lease(Text::same("TTL"), ttl);
     }
-    if settings.way.locks() {
+    if settings.strategy.locks() {
         card = card.optional(Text::new("lock", "锁"), holder.clone());
     }
     match (ttl, lock.zip(holder)) {

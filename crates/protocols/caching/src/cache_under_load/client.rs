@@ -175,7 +175,7 @@ impl Role for Client {
 
     fn receive(&mut self, _from: NodeId, message: &Message, turn: &mut Turn<Client>) {
         match *message {
-            Message::Answer { read, reply } => self.end(read, Some(reply), turn),
+            Message::Response { read, reply } => self.end(read, Some(reply), turn),
             Message::Announce(key) => self.known = key,
             _ => {}
         }
@@ -201,7 +201,7 @@ impl Role for Client {
         self.avoided.insert(peer, turn.now().after(lasting));
     }
 
-    fn intervene(&mut self, key: &str, _arguments: &[u32], turn: &mut Turn<Client>) -> bool {
+    fn on_custom_fault(&mut self, key: &str, _arguments: &[u32], turn: &mut Turn<Client>) -> bool {
         self.unsent = match key {
             _ if !self.settings.is_sandbox || self.unsent > 0 => return false,
             READ => 1,
@@ -212,11 +212,11 @@ impl Role for Client {
         true
     }
 
-    fn face(&self, _disk: &Diskless) -> NodeStatus {
+    fn status(&self, _disk: &Diskless) -> NodeStatus {
         match self.awaited.len() {
             0 => NodeStatus::new("Idle", "空闲", StatusKind::Idle),
             reads => {
-                NodeStatus { word: say!("{reads} waiting", "{reads} 个请求等待中"), mood: StatusKind::Waiting }
+                NodeStatus { word: say!("{reads} waiting", "{reads} 个请求等待中"), kind: StatusKind::Waiting }
             }
         }
     }

@@ -56,7 +56,7 @@ pub fn expected(settings: &Settings) -> Option<Formula> {
     let delta = settings.load_time + LATENCY.times(4);
     let per_load = reads_in(delta);
     let per_ttl = reads_in(settings.ttl);
-    if settings.has_one_key() && settings.way == Strategy::None && settings.is_random && per_load < ONE / 10 {
+    if settings.has_one_key() && settings.strategy == Strategy::None && settings.is_random && per_load < ONE / 10 {
         let name = Text::new("Predicted: λT/(1 + λT) (%)", "理论值 λT/(1 + λT)（%）");
         return Some(percent(Quantity::Hits, name, ONE - ONE * ONE / (ONE + per_ttl)));
     }
@@ -78,7 +78,7 @@ fn tenths(amount: u128) -> u64 {
 }
 
 fn loads_per_expiry(settings: &Settings, reads_per_load: u128, delta: Span) -> Option<(Text, u128)> {
-    match settings.way {
+    match settings.strategy {
         Strategy::None => Some((Text::new("Predicted: 1 + λδ", "理论值 1 + λδ"), ONE + reads_per_load)),
         Strategy::Singleflight => {
             let processes = u128::from(settings.instances) * ONE;

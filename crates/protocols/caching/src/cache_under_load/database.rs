@@ -106,7 +106,7 @@ impl Role for Database {
         }
     }
 
-    fn intervene(&mut self, key: &str, _arguments: &[u32], turn: &mut Turn<Database>) -> bool {
+    fn on_custom_fault(&mut self, key: &str, _arguments: &[u32], turn: &mut Turn<Database>) -> bool {
         match key {
             FAIL => !std::mem::replace(&mut self.fails_next, true),
             INSERT if !std::mem::replace(&mut self.has_inserted, true) => {
@@ -117,7 +117,7 @@ impl Role for Database {
         }
     }
 
-    fn face(&self, _disk: &Records<NewRow>) -> NodeStatus {
+    fn status(&self, _disk: &Records<NewRow>) -> NodeStatus {
         match (self.queries.waiting.len(), self.queries.serving().count()) {
             (0, 0) => NodeStatus::new("Idle", "空闲", StatusKind::Idle),
             (0, _) => NodeStatus::new("Querying", "查询中", StatusKind::Busy),

@@ -64,7 +64,7 @@ pub struct Instance {
 }
 
 fn respond(read: Read, reply: Reply, turn: &mut Turn<Instance>) {
-    turn.send_connected(Settings::CLIENTS, Message::Answer { read, reply });
+    turn.send_connected(Settings::CLIENTS, Message::Response { read, reply });
 }
 
 fn reads_of(key: Key) -> RangeInclusive<Read> {
@@ -120,7 +120,7 @@ impl Instance {
         if read.key == HOT_KEY && item.is_row && self.settings.hot_key == HotKey::Local {
             self.local_until = Some(turn.now().after(LOCAL_TTL));
         }
-        let refreshes = match self.settings.way {
+        let refreshes = match self.settings.strategy {
             Strategy::EarlyRefresh => self.lead_time(read, item, turn).is_none_or(|lead_time| lead_time >= left),
             Strategy::ServeStale => left == Span::ZERO,
             Strategy::None | Strategy::Singleflight | Strategy::Lock => false,
@@ -168,11 +168,11 @@ impl Instance {
         turn: &mut Turn<Instance>,
     ) {
         self.flights.insert(id, Flight { server, waiters, has_lock: false, loading_since: None });
-        if self.settings.way.shares() {
+        if self.settings.strategy.shares() {
             self.shared.insert(id.key, id);
         }
         match server {
-            Some(server) if self.settings.way.locks() => self.send_to_cache(server, id, Message::Lock(id), turn),
+            Some(server) if self.settings.strategy.locks() => self.send_to_cache(server, id, Message::Lock(id), turn),
             _ => self.load(id, turn),
         }
     }
@@ -360,7 +360,7 @@ impl Role for Instance {
         }
     }
 
-    fn face(&self, _disk: &Diskless) -> NodeStatus {
+    fn status(&self, _disk: &Diskless) -> NodeStatus {
         match self.flights.values().next() {
             None => NodeStatus::new("Idle", "空闲", StatusKind::Idle),
             Some(Flight { has_lock: true, .. }) => NodeStatus::new("Loading", "回源中", StatusKind::Holding),

@@ -19,7 +19,7 @@ pub(super) fn label(message: &Message, settings: &Settings) -> MessageLabel {
     match *message {
         Message::Read(Read { retries, .. }) if retries < settings.retries => word("retry", "重试"),
         Message::Read(read) => command("read", read.key),
-        Message::Answer { reply, .. } => match reply {
+        Message::Response { reply, .. } => match reply {
             Reply::Value => word("value", "返回数据"),
             Reply::NotFound => word("not found", "不存在"),
             Reply::Filtered => words("Bloom filter: not found", "布隆过滤器：不存在", "filtered", "被过滤"),

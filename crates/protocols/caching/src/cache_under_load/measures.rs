@@ -97,7 +97,7 @@ impl Tally {
                 self.period = (period, if self.period.0 == period { self.period.1 + 1 } else { 1 });
                 self.peak = self.peak.max(self.period.1);
             }
-            Message::Answer { read, reply: Reply::Filtered } => self.filtered += u64::from(!read.exists),
+            Message::Response { read, reply: Reply::Filtered } => self.filtered += u64::from(!read.exists),
             Message::Fill { ttl, .. } => self.expiries.fill(ttl, at),
             _ => {}
         }
@@ -147,7 +147,7 @@ impl Charting for Tally {
         let message = seen.message.and_then(|message| message.payload.get::<Message>());
         match (seen.kind, message, seen.timer.and_then(|timer| timer.get())) {
             (StepKind::Send(_), Some(message), _) => self.sent(*message, at),
-            (StepKind::Deliver(_), Some(&Message::Answer { read, reply }), _) => self.ended(read, Some(reply), at),
+            (StepKind::Deliver(_), Some(&Message::Response { read, reply }), _) => self.ended(read, Some(reply), at),
             (StepKind::Deliver(_), Some(Message::Read(read)), _) => self.absent += u64::from(!read.exists),
             (StepKind::Fire(_), _, Some(&Timer::Timeout(read))) => self.ended(read, None, at),
             _ => {}

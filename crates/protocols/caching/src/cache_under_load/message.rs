@@ -49,8 +49,7 @@ pub enum Message {
     Read(Read),
     /// The response.
     #[named_by(reply)]
-    #[doc(alias = "Response")]
-    Answer { read: Read, reply: Reply },
+    Response { read: Read, reply: Reply },
     /// An instance looks up the key in the cache.
     #[request("get" = "GET", "查缓存", "实例到缓存里查这个键。")]
     Get { read: Read, again: bool },

@@ -78,13 +78,13 @@ impl Definition for CacheUnderLoad {
     const MODELLED: &'static [Text] = words::MODELLED;
     const NOT_MODELLED: &'static [Text] = words::NOT_MODELLED;
     const TERMS: &'static [Term] = words::TERMS;
-    const INTERVENTIONS: &'static [CustomFault] = words::CUSTOM_FAULTS;
+    const CUSTOM_FAULTS: &'static [CustomFault] = words::CUSTOM_FAULTS;
     const OPERATIONS: &'static [CustomFault] = operations::OPERATIONS;
     const PROPERTIES: &'static [Property] = properties::PROPERTIES;
     const SERVICE_PROPERTIES: &'static [&'static str] =
         &["database-copes", "one-load", "one-per-process", "no-miss", "servers-cope", "recovers"];
     const NATURAL_LIMITS: &'static [&'static str] = &["absent", "jitter"];
-    const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
+    const SCENARIOS: &'static [ScenarioSpec] = scenarios::ENTRIES;
     const SANDBOXES: &'static [Sandbox] = scenarios::SANDBOXES;
     const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
 
@@ -92,13 +92,15 @@ impl Definition for CacheUnderLoad {
         settings.conflict()
     }
 
-    fn is_judged(settings: &Settings, property: &Property) -> bool {
-        let Settings { way, cache_limit, .. } = *settings;
+    fn is_checked(settings: &Settings, property: &Property) -> bool {
+        let Settings { strategy, cache_limit, .. } = *settings;
         match property.id {
-            id if id == property::ONE_LOAD.id => way.locks() || (way == Strategy::None && settings.has_one_key()),
-            id if id == property::ONE_PER_PROCESS.id => way == Strategy::Singleflight,
+            id if id == property::ONE_LOAD.id => {
+                strategy.locks() || (strategy == Strategy::None && settings.has_one_key())
+            }
+            id if id == property::ONE_PER_PROCESS.id => strategy == Strategy::Singleflight,
             id if id == property::NO_MISS.id => {
-                matches!(way, Strategy::EarlyRefresh | Strategy::ServeStale) && settings.has_one_key()
+                matches!(strategy, Strategy::EarlyRefresh | Strategy::ServeStale) && settings.has_one_key()
             }
             id if id == property::SERVERS_COPE.id => cache_limit > 0,
             // Without a steady load, no reads need follow a failure.
@@ -153,7 +155,7 @@ impl Definition for CacheUnderLoad {
     fn measures(run: &Finished) -> Vec<Measure> {
         let mut measures = measures::measures(run.trace);
         // It tells expiries apart by the TTL, which the user has cut short.
-        if run.faults.iter().any(|fault| matches!(fault, Fault::Intervention { key: operations::EXPIRE, .. })) {
+        if run.faults.iter().any(|fault| matches!(fault, Fault::CustomFault { key: operations::EXPIRE, .. })) {
             measures.retain(|measure| measure.id != "loads-per-expiry");
         }
         measures

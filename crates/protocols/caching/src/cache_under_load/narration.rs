@@ -56,7 +56,7 @@ fn at_client(context: &EventContext, client: &Client) -> Option<Text> {
         } else {
             Text::new("A read times out, and the client gives up", "请求超时，客户端放弃")
         }),
-        (_, Some(&Message::Answer { read, reply })) => {
+        (_, Some(&Message::Response { read, reply })) => {
             let key = key_name(read.key, &client.settings);
             Some(match reply {
                 _ if !client.awaits(read) => Text::new("A response arrives too late", "响应到达时，客户端已超时"),

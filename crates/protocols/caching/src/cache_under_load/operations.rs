@@ -36,7 +36,7 @@ pub static OPERATIONS: &[CustomFault] = &[
 ];
 
 pub fn narrate(context: &EventContext) -> Option<Text> {
-    let StepKind::Strike(_) = context.step().kind else { return None };
+    let StepKind::Inject(_) = context.step().kind else { return None };
     let Some((client, _)) = context.runs::<Client>() else { return expiry(context) };
     if !client.settings.is_sandbox || !context.sends("read") {
         return None;

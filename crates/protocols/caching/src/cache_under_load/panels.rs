@@ -57,7 +57,7 @@ fn listed(letters: impl Iterator<Item = QueuedMessage>, all: usize) -> Vec<Queue
     let more = all.saturating_sub(LISTED);
     let rest =
         QueuedMessage {
-            name: "…".to_owned(), state: say!("{more} more", "还有 {more} 个"), mood: StatusKind::Idle
+            name: "…".to_owned(), state: say!("{more} more", "还有 {more} 个"), kind: StatusKind::Idle
         };
     letters.take(LISTED).chain((more > 0).then_some(rest)).collect()
 }
@@ -70,7 +70,7 @@ fn entries(context: &EventContext, cache: &Cache, now: LocalTime) -> Vec<QueuedM
             true => (say!("{left} left", "还剩 {left}"), StatusKind::Idle),
             false => (say!("null, {left} left", "空值，还剩 {left}"), StatusKind::Idle),
         };
-        QueuedMessage { name: format!("k{key}"), state, mood: kind }
+        QueuedMessage { name: format!("k{key}"), state, kind }
     };
     let held = cache.locks.iter().filter(|(_, lock)| lock.is_held(now));
     let locks = held.take(LISTED).map(|(key, lock)| {
@@ -78,15 +78,14 @@ fn entries(context: &EventContext, cache: &Cache, now: LocalTime) -> Vec<QueuedM
         QueuedMessage {
             name: format!("lock:k{key}"),
             state: say!("held by {holder}", "{holder:#}持有"),
-            mood: StatusKind::Holding,
+            kind: StatusKind::Holding,
         }
     });
     locks.chain(listed(cache.recent().map(entry), cache.entries.len())).collect()
 }
 
 fn queries(Database { queries, .. }: &Database) -> Vec<QueuedMessage> {
-    let letter =
-        |Read { number, .. }: Read, state, kind| QueuedMessage { name: format!("#{number}"), state, mood: kind };
+    let letter = |Read { number, .. }: Read, state, kind| QueuedMessage { name: format!("#{number}"), state, kind };
     let running = queries.serving().map(|(_, &(_, read @ Read { key, .. }))| {
         letter(read, say!("key {key}, running", "键 {key}，执行中"), StatusKind::Busy)
     });

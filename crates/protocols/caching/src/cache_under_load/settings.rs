@@ -18,8 +18,7 @@ const FILTER_ERROR: u32 = 10_000;
 settings! {
     pub struct Settings {
         /// The strategy.
-        #[doc(alias = "strategy")]
-        way: Strategy = choice("way")
+        strategy: Strategy = choice("way")
             .named("Stampede protection", "防击穿方案")
             .help("How a missing or expiring key is reloaded.", "键缺失或即将过期时如何回源。")
             .cited("Go singleflight; Nishtala 2013; Vattani 2015"),
@@ -371,8 +370,8 @@ impl Settings {
         match key {
             "popularity" => self.keys > 1,
             "ids" | "empty-ttl" => self.absent > 0,
-            "lock-ttl" => self.way.locks(),
-            "beta" => self.way == Strategy::EarlyRefresh,
+            "lock-ttl" => self.strategy.locks(),
+            "beta" => self.strategy == Strategy::EarlyRefresh,
             _ => true,
         }
     }

@@ -67,7 +67,7 @@ fn with_band(card: Card, server: &Server, servers: &[&Server], lease: Option<Lea
             None => say!("ballot {number}", "编号 {number}"),
         }
     };
-    match &server.standing {
+    match &server.state {
         ServerState::Leader(own) => {
             let is_stale = servers.iter().filter_map(|other| other.leadership()).any(|it| it.number > own.number);
             with_leader_band(card, &ballot(own.number), &own.number.to_string(), is_stale, lease)
@@ -147,6 +147,6 @@ pub(super) fn label(message: &Message, context: &EventContext, settings: &Settin
         }
         Message::Read { .. } => request_label(true),
         &Message::Value { number, value } => response_label(Response::Value { number, value }, context),
-        &Message::Elsewhere { number, leader } => response_label(Response::Elsewhere { number, leader }, context),
+        &Message::NotLeader { number, leader } => response_label(Response::NotLeader { number, leader }, context),
     }
 }

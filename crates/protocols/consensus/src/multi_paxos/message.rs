@@ -58,23 +58,22 @@ pub enum Message {
     ///
     /// Known as NotLeader.
     #[word("elsewhere" = "redirect", "重定向", "该服务器不是 Leader；如果已知当前 Leader，则让客户端重定向。")]
-    #[doc(alias = "NotLeader")]
-    Elsewhere { number: u32, leader: Option<NodeId> },
+    NotLeader { number: u32, leader: Option<NodeId> },
 }
 
 impl ClientMessages for Message {
     type Timer = Timer;
     const NEXT: Timer = Timer::Next;
-    const PATIENCE: Timer = Timer::Patience;
+    const TIMEOUT: Timer = Timer::Timeout;
 
-    fn ask(number: u32, reads: bool) -> Message {
+    fn send_request(number: u32, reads: bool) -> Message {
         if reads { Message::Read { number } } else { Message::Add { number } }
     }
 
     fn answer(&self) -> Option<Response> {
         match *self {
             Message::Value { number, value } => Some(Response::Value { number, value }),
-            Message::Elsewhere { number, leader } => Some(Response::Elsewhere { number, leader }),
+            Message::NotLeader { number, leader } => Some(Response::NotLeader { number, leader }),
             _ => None,
         }
     }
@@ -89,8 +88,7 @@ pub enum Timer {
     Election,
     /// The leader sends its next heartbeat.
     #[word("beat" = "heartbeat timer", "心跳定时器", "Leader 发送下一次心跳。")]
-    #[doc(alias = "Heartbeat")]
-    Beat,
+    Heartbeat,
     /// The client sends its next request.
     #[word("next" = "next request", "下一个请求", "客户端发送下一个请求。")]
     Next,
@@ -98,6 +96,5 @@ pub enum Timer {
     ///
     /// The request timeout.
     #[word("patience" = "request timeout", "请求超时", "客户端请求超时，换一台服务器重试。")]
-    #[doc(alias = "Timeout")]
-    Patience,
+    Timeout,
 }

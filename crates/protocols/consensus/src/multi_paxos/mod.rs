@@ -82,13 +82,13 @@ impl Definition for MultiPaxos {
     const SUMMARY: Text = words::SUMMARY;
     const MODELLED: &'static [Text] = words::MODELLED;
     const NOT_MODELLED: &'static [Text] = words::NOT_MODELLED;
-    const INTERVENTIONS: &'static [CustomFault] = &[STAND, members::custom_fault(MEMBERS)];
+    const CUSTOM_FAULTS: &'static [CustomFault] = &[STAND, members::custom_fault(MEMBERS)];
     const REQUESTS: &'static [&'static str] = &["members"];
     const PROPERTIES: &'static [Property] = properties::PROPERTIES;
     const TERMS: &'static [Term] = words::TERMS;
     const SERVICE_PROPERTIES: &'static [&'static str] = &["answered", "caught-up"];
     const KEY_TIMEOUTS: &'static [&'static str] = &["election", "heartbeat"];
-    const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
+    const SCENARIOS: &'static [ScenarioSpec] = scenarios::ENTRIES;
     const OPERATIONS: &'static [CustomFault] = &[REQUEST];
     const SANDBOXES: &'static [Sandbox] = scenarios::SANDBOXES;
     const TIMEOUT_TIMERS: &'static [&'static str] = &["election", "patience"];

@@ -42,7 +42,7 @@ fn server(context: &EventContext) -> Option<Text> {
         ));
     }
     match context.step().kind {
-        StepKind::Fire(_) => match (context.fired::<Timer>()?, &after.standing) {
+        StepKind::Fire(_) => match (context.fired::<Timer>()?, &after.state) {
             (Timer::Election, ServerState::Candidate(candidacy)) => {
                 let number = candidacy.number;
                 Some(say!(
@@ -50,7 +50,7 @@ fn server(context: &EventContext) -> Option<Text> {
                     "{me:#}选举超时，以编号 {number} 发起 Prepare"
                 ))
             }
-            (Timer::Beat, ServerState::Leader(_)) => {
+            (Timer::Heartbeat, ServerState::Leader(_)) => {
                 Some(say!("{me} sends a heartbeat to maintain its leadership", "{me:#}发送心跳，维持 Leader 身份"))
             }
             (Timer::Election, _) if !after.has_vote(context.step().node) => {
@@ -62,7 +62,7 @@ fn server(context: &EventContext) -> Option<Text> {
             )),
             _ => None,
         },
-        StepKind::Strike(_) if after.settings.is_sandbox && after.number() > before.number() => {
+        StepKind::Inject(_) if after.settings.is_sandbox && after.number() > before.number() => {
             let number = after.number()?;
             Some(say!(
                 "{me} times out early and starts phase 1 with proposal number {number}",
@@ -233,14 +233,14 @@ fn delivered(context: &EventContext, from: &Text, message: &Message, before: &Se
             "{from} rejects the request from {me}: it has already promised proposal number {promised}",
             "{me:#}被{from:#}拒绝：对方已承诺编号 {promised}"
         )),
-        (Message::Add { .. } | Message::Read { .. }, Some(Message::Elsewhere { leader: Some(leader), .. })) => {
+        (Message::Add { .. } | Message::Read { .. }, Some(Message::NotLeader { leader: Some(leader), .. })) => {
             let leader = context.display_name(*leader);
             Some(say!(
                 "{me} is not the leader and redirects {from} to {leader}",
                 "{me:#}不是 Leader，把{from:#}重定向到{leader:#}"
             ))
         }
-        (Message::Add { .. } | Message::Read { .. }, Some(Message::Elsewhere { .. })) => Some(say!(
+        (Message::Add { .. } | Message::Read { .. }, Some(Message::NotLeader { .. })) => Some(say!(
             "{me} is not the leader and doesn't know which server is",
             "{me:#}不是 Leader，也不知道谁是 Leader"
         )),

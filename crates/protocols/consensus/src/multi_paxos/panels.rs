@@ -108,7 +108,7 @@ fn server_log(
     };
     ServerLog {
         node: replica.node,
-        place: match replica.server.map(|server| &server.standing) {
+        role: match replica.server.map(|server| &server.state) {
             None => ServerRole::Down,
             _ if members.all & set(replica.node) == 0 => ServerRole::Left,
             _ if members.voters & set(replica.node) == 0 => ServerRole::Learns,
@@ -136,7 +136,7 @@ fn lease(replica: &Replica, settings: &Settings, context: &EventContext) -> Opti
 
 /// The servers that promised the leader's number or, without a leader, the highest candidate's.
 fn promised(replicas: &[Replica], leader: Option<&Replica>, members: &Members) -> Option<Quorum> {
-    let own_number = |replica: &Replica| match &replica.server?.standing {
+    let own_number = |replica: &Replica| match &replica.server?.state {
         ServerState::Follower => None,
         ServerState::Candidate(candidacy) => Some(candidacy.number),
         ServerState::Leader(leadership) => Some(leadership.number),
@@ -147,9 +147,9 @@ fn promised(replicas: &[Replica], leader: Option<&Replica>, members: &Members) -
     let servers: Vec<NodeId> = replicas.iter().filter(has_promised).map(|replica| replica.node).collect();
     let all = count(members.voters);
     let count = servers.len();
-    let says = say!("{number} promised by {count} of {all}", "{all} 台中 {count} 台已承诺 {number}");
+    let text = say!("{number} promised by {count} of {all}", "{all} 台中 {count} 台已承诺 {number}");
     let decides = count >= majority(all);
-    (count > 0).then_some(Quorum { on: QuorumOn::Epoch, servers, decides, says })
+    (count > 0).then_some(Quorum { on: QuorumOn::Epoch, servers, decides, text })
 }
 
 /// The last slot in which a majority has accepted a command under one number.
@@ -166,9 +166,9 @@ fn chosen(replicas: &[Replica], members: &Members, settings: &Settings) -> Optio
         let (by, Proposal { command, .. }) = quorums.find(|(by, _)| count(*by) >= majority(all))?;
         let count = count(by);
         let command = settings.called(command);
-        let says =
+        let text =
             say!("{command} chosen: accepted by {count} of {all}", "{command} 已选定：{all} 台中 {count} 台已接受");
-        Some(Quorum { on: QuorumOn::Entry(slot), servers: nodes(by).collect(), decides: true, says })
+        Some(Quorum { on: QuorumOn::Entry(slot), servers: nodes(by).collect(), decides: true, text })
     })
 }
 

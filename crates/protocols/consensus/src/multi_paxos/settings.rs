@@ -39,9 +39,8 @@ settings! {
             .help("The number of reads by a separate client.", "另一个客户端读取计数器的次数。"),
         interval: Span = shared::INTERVAL,
         /// The request timeout.
-        #[doc(alias = "timeout")]
-        patience: Span = shared::TIMEOUT,
-        beat: Span = time("heartbeat", Span::millis(1)..=DURATION_MAX, Span::millis(100))
+        timeout: Span = shared::TIMEOUT,
+        heartbeat_interval: Span = time("heartbeat", Span::millis(1)..=DURATION_MAX, Span::millis(100))
             .named("Heartbeat interval", "心跳间隔")
             .help("How often the leader sends a heartbeat.", "Leader 发送心跳的间隔。"),
         election: Span = time("election", Span::millis(1)..=DURATION_MAX, Span::millis(200))
@@ -214,8 +213,8 @@ impl Settings {
             first: self.first,
             begins: client::after_election(self.election, self.latency, self.fsync),
             interval: self.interval,
-            patience: self.patience,
-            again: self.beat,
+            timeout: self.timeout,
+            again: self.heartbeat_interval,
         }
     }
 

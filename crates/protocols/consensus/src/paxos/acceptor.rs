@@ -15,28 +15,26 @@ pub enum Record {
     Promised {
         number: Number,
         /// The state.
-        #[doc(alias = "state")]
-        kept: AcceptorState,
+        state: AcceptorState,
     },
     /// The acceptor persists the proposal that it accepted.
     #[word("proposal", "提案记录", "接受者把接受的提案落盘。")]
     Proposal {
         number: Number,
         /// The state.
-        #[doc(alias = "state")]
-        kept: AcceptorState,
+        state: AcceptorState,
     },
 }
 
 impl Durable for AcceptorState {
     type Record = Record;
 
-    fn apply(&mut self, (Record::Promised { kept, .. } | Record::Proposal { kept, .. }): &Record) {
-        *self = *kept;
+    fn apply(&mut self, (Record::Promised { state, .. } | Record::Proposal { state, .. }): &Record) {
+        *self = *state;
     }
 
     /// `garble` corrupts the value on disk.
-    fn intervene(&mut self, key: &str, _arguments: &[u32]) -> bool {
+    fn on_custom_fault(&mut self, key: &str, _arguments: &[u32]) -> bool {
         let accepted = self.accepted.as_mut().filter(|_| key == "garble");
         accepted.is_some_and(|proposal| std::mem::replace(&mut proposal.value, Value::Garbled) != Value::Garbled)
     }
@@ -69,11 +67,11 @@ impl Acceptor {
     fn prepare(&mut self, from: NodeId, number: Number, value: Option<Value>, turn: &mut Turn<Self>) {
         let accepted = self.state.accepted;
         match self.state.promise(number) {
-            Ok(kept) => {
+            Ok(state) => {
                 // Only `Mistake::PrepareWithValue` sends a value.
-                let kept =
-                    AcceptorState { accepted: value.map(|value| Proposal { number, value }).or(accepted), ..kept };
-                self.persist(kept, Record::Promised { number, kept }, turn);
+                let state =
+                    AcceptorState { accepted: value.map(|value| Proposal { number, value }).or(accepted), ..state };
+                self.persist(state, Record::Promised { number, state }, turn);
                 self.respond(from, Message::Promise { number, accepted }, turn);
             }
             Err(promised) => turn.send(from, Message::Refuse { number, promised }),
@@ -82,16 +80,16 @@ impl Acceptor {
 
     fn accept(&mut self, from: NodeId, proposal: Proposal, turn: &mut Turn<Self>) {
         let Proposal { number, value } = proposal;
-        let kept = match self.settings.mistake {
+        let state = match self.settings.mistake {
             Mistake::IgnorePromise => AcceptorState::default().accept(proposal),
             Mistake::LowPromise => {
-                self.state.accept(proposal).map(|kept| AcceptorState { promised: self.state.promised, ..kept })
+                self.state.accept(proposal).map(|state| AcceptorState { promised: self.state.promised, ..state })
             }
             _ => self.state.accept(proposal),
         };
-        match kept {
-            Ok(kept) => {
-                self.persist(kept, Record::Proposal { number, kept }, turn);
+        match state {
+            Ok(state) => {
+                self.persist(state, Record::Proposal { number, state }, turn);
                 self.respond(from, Message::Accepted { number, value }, turn);
             }
             Err(promised) => turn.send(from, Message::Refuse { number, promised }),
@@ -142,14 +140,14 @@ impl Role for Acceptor {
     }
 
     /// `garble` reloads the state from disk.
-    fn intervene(&mut self, key: &str, _arguments: &[u32], turn: &mut Turn<Self>) -> bool {
+    fn on_custom_fault(&mut self, key: &str, _arguments: &[u32], turn: &mut Turn<Self>) -> bool {
         if key == "garble" {
             self.state = *turn.disk();
         }
         false
     }
 
-    fn face(&self, _disk: &AcceptorState) -> NodeStatus {
+    fn status(&self, _disk: &AcceptorState) -> NodeStatus {
         let (word, kind) = match (self.learned, self.state) {
             (Some(value), _) => (say!("Learned {value}", "得知 {value}"), StatusKind::Decided(Outcome::Commit)),
             (None, AcceptorState { accepted: Some(Proposal { value, .. }), .. }) => {
@@ -160,6 +158,6 @@ impl Role for Acceptor {
             }
             (None, _) => (Text::new("Empty", "空"), StatusKind::Idle),
         };
-        NodeStatus { word, mood: kind }
+        NodeStatus { word, kind }
     }
 }

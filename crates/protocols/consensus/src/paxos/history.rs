@@ -41,11 +41,11 @@ pub fn returned_in(step: Step, trace: &Trace) -> Option<Value> {
 pub fn requests(trace: &Trace, steps: usize) -> Vec<TrackedRequest<Value, Value>> {
     let mut requests: Vec<TrackedRequest<Value, Value>> = Vec::new();
     for (index, step) in (0..).zip(&trace.steps[..steps]) {
-        let open = requests.iter_mut().find(|request| request.client == step.node && request.answer.is_none());
+        let open = requests.iter_mut().find(|request| request.client == step.node && request.response.is_none());
         if let Some(open) = open {
-            open.answer = returned_in(*step, trace).map(|value| (index, value));
+            open.response = returned_in(*step, trace).map(|value| (index, value));
         } else if let Some(call) = requested_in(*step, trace) {
-            requests.push(TrackedRequest { client: step.node, call, called: index, answer: None });
+            requests.push(TrackedRequest { client: step.node, call, called: index, response: None });
         }
     }
     requests
@@ -70,13 +70,13 @@ fn operation(call: &Call) -> Operation {
     Operation {
         client: client(call),
         called: call.called as u32,
-        answered: call.answer.map(|_| call.returned as u32),
+        answered: call.response.map(|_| call.returned as u32),
         changes: true,
-        says: match call.answer {
+        text: match call.response {
             Some(returned) => say!("propose {proposed} → {returned}", "提议 {proposed} → {returned}"),
             None => say!("propose {proposed}", "提议 {proposed}"),
         },
-        value: call.answer.unwrap_or(proposed).to_string(),
+        value: call.response.unwrap_or(proposed).to_string(),
     }
 }
 
@@ -84,10 +84,10 @@ fn operation(call: &Call) -> Operation {
 fn contradiction(calls: &[Call], index: usize, context: &EventContext) -> Contradiction {
     let wrong = &calls[index];
     let me = context.display_name(client(wrong));
-    let returned = wrong.answer.unwrap_or(wrong.call);
+    let returned = wrong.response.unwrap_or(wrong.call);
     let before = (0..).zip(calls).filter(|(_, call)| call.returned < wrong.returned);
-    let first = before.filter_map(|(index, call)| Some((call.returned, index, client(call), call.answer?))).min();
-    let says = match first {
+    let first = before.filter_map(|(index, call)| Some((call.returned, index, client(call), call.response?))).min();
+    let text = match first {
         Some((.., other, value)) => {
             let other_name = context.display_name(other);
             say!(
@@ -103,7 +103,7 @@ fn contradiction(calls: &[Call], index: usize, context: &EventContext) -> Contra
     Contradiction {
         operation: index as u32,
         excluded_by: first.map(|(_, index, ..)| index).into_iter().collect(),
-        says,
+        text,
         possible: first.map(|(.., value)| say!("could only be {value}", "只可能是 {value}")),
     }
 }

@@ -15,7 +15,7 @@ pub fn measures(run: &Finished) -> Vec<Measure> {
     let rounds = || Total::of(rounds.len() as u64);
 
     // All clients wait for the same decision, like one client of a log that retries at different servers.
-    let answered = requests.iter().filter(|request| request.answer.is_some());
+    let answered = requests.iter().filter(|request| request.response.is_some());
     let decided_at = answered.map(|request| request.times(trace).1).min();
     let latency = requests.first().map(|first| run.duration(first.times(trace).0, decided_at));
     let first = |kind| sent(kind).map(|message| trace.steps[message.sent as usize].at).min();
@@ -28,7 +28,7 @@ pub fn measures(run: &Finished) -> Vec<Measure> {
         let mut delivered = sent("chosen").flat_map(|message| &message.ends).map(|end| trace.steps[*end as usize]);
         delivered.any(|step| step.node == node && matches!(step.kind, StepKind::Deliver(_)))
     };
-    requests.retain(|request| request.answer.is_some() || !has_learned(request.client));
+    requests.retain(|request| request.response.is_some() || !has_learned(request.client));
 
     let measure = |id, en, zh, unit, total: Total| run.measure(id, Text::new(en, zh), unit, total);
     let mut measures = costs(&requests, run);

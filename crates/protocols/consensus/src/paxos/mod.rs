@@ -68,11 +68,11 @@ impl Definition for Paxos {
     const SUMMARY: Text = words::SUMMARY;
     const MODELLED: &'static [Text] = words::MODELLED;
     const NOT_MODELLED: &'static [Text] = words::NOT_MODELLED;
-    const INTERVENTIONS: &'static [CustomFault] = CUSTOM_FAULTS;
+    const CUSTOM_FAULTS: &'static [CustomFault] = CUSTOM_FAULTS;
     const PROPERTIES: &'static [Property] = properties::PROPERTIES;
     const TERMS: &'static [Term] = words::TERMS;
     const SERVICE_PROPERTIES: &'static [&'static str] = &["a-value-is-chosen"];
-    const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
+    const SCENARIOS: &'static [ScenarioSpec] = scenarios::ENTRIES;
     const OPERATIONS: &'static [CustomFault] = &[operations::PROPOSE, operations::TIME_OUT];
     const SANDBOXES: &'static [Sandbox] = scenarios::SANDBOXES;
     const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
@@ -102,7 +102,7 @@ impl Definition for Paxos {
     }
 
     /// In a sandbox, nothing has to be chosen, because the user may never propose.
-    fn is_judged(settings: &Settings, property: &Property) -> bool {
+    fn is_checked(settings: &Settings, property: &Property) -> bool {
         !settings.is_sandbox || property.id != properties::property::CHOSEN.id
     }
 

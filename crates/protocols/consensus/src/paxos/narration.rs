@@ -27,7 +27,7 @@ pub fn narrate(context: &EventContext) -> Option<Text> {
             Message::Chosen { value, .. } => Some(event.missed_notification(*value)),
             _ => None,
         },
-        StepKind::Strike(_) if context.writes("round") => event.fire(Timer::NewRound),
+        StepKind::Inject(_) if context.writes("round") => event.fire(Timer::NewRound),
         StepKind::Fire(timer) => event.fire(*context.trace.local(timer).payload.get()?),
         _ => None,
     }
@@ -168,7 +168,7 @@ impl Event<'_> {
                     "{here:#}已将对 {number} 的承诺落盘"
                 ));
             }
-            Record::Proposal { kept, .. } => kept.accepted?,
+            Record::Proposal { state, .. } => state.accepted?,
         };
         let (acceptor, _) = self.context.runs::<Acceptor>()?;
         let needed = acceptor.settings().acceptances();

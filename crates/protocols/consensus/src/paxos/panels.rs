@@ -56,7 +56,7 @@ fn server(context: &EventContext, node: NodeId, acceptor: Option<&Acceptor>, dis
     });
     ServerLog {
         node,
-        place: if acceptor.is_some() { ServerRole::Follows } else { ServerRole::Down },
+        role: if acceptor.is_some() { ServerRole::Follows } else { ServerRole::Down },
         epoch: epoch(kept.promised),
         snapshot: 0,
         applied: learned.map_or(0, |_| 1),
@@ -77,7 +77,7 @@ fn promised(context: &EventContext, settings: &Settings) -> Option<Quorum> {
         on: QuorumOn::Epoch,
         decides: count >= settings.promises(),
         servers,
-        says: say!("{number} promised by {count} of {all}", "{all} 台中 {count} 台已承诺 {number}"),
+        text: say!("{number} promised by {count} of {all}", "{all} 台中 {count} 台已承诺 {number}"),
     })
 }
 
@@ -97,12 +97,12 @@ fn accepted(acceptances: &AcceptanceLog, settings: &Settings) -> Vec<Quorum> {
         let decides = is_quorum(&servers);
         let count = servers.len();
         let all = settings.acceptors;
-        let says = if decides {
+        let text = if decides {
             say!("{value} chosen: accepted by {count} of {all}", "{value} 已选定：{all} 台中有 {count} 台已接受")
         } else {
             say!("{value} accepted by {count} of {all}: not chosen", "{value} 未选定：{all} 台中只有 {count} 台接受")
         };
-        Quorum { on: QuorumOn::Entry(1), servers, decides, says }
+        Quorum { on: QuorumOn::Entry(1), servers, decides, text }
     };
     shown.into_iter().map(quorum).collect()
 }

@@ -91,7 +91,7 @@ pub static PROPERTIES: &[Property] = &[
 pub fn accepted_in(step: Step, trace: &Trace) -> Option<Proposal> {
     match step.kind {
         StepKind::Durable(record) => match *trace.local(record).payload.get()? {
-            Record::Proposal { kept, .. } => kept.accepted,
+            Record::Proposal { state, .. } => state.accepted,
             Record::Promised { .. } => None,
         },
         StepKind::Send(message) => match *trace.message(message).payload.get()? {

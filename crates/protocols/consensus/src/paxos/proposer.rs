@@ -233,7 +233,7 @@ impl Role for Proposer {
         }
     }
 
-    fn intervene(&mut self, key: &str, _arguments: &[u32], turn: &mut Turn<Self>) -> bool {
+    fn on_custom_fault(&mut self, key: &str, _arguments: &[u32], turn: &mut Turn<Self>) -> bool {
         let possible = if self.number().is_some() { TIME_OUT.key } else { PROPOSE.key };
         let starts = self.settings.is_sandbox && key == possible;
         if starts {
@@ -242,7 +242,7 @@ impl Role for Proposer {
         starts
     }
 
-    fn face(&self, _disk: &LastRound) -> NodeStatus {
+    fn status(&self, _disk: &LastRound) -> NodeStatus {
         let (word, kind) = match &self.stage {
             Stage::Waits => (Text::new("Idle", "空闲"), StatusKind::Idle),
             Stage::Prepares { number, .. } => (say!("Prepare {number}", "准备 {number}"), StatusKind::Waiting),
@@ -251,6 +251,6 @@ impl Role for Proposer {
             }
             Stage::Knows { value } => (say!("Learned {value}", "得知 {value}"), StatusKind::Decided(Outcome::Commit)),
         };
-        NodeStatus { word, mood: kind }
+        NodeStatus { word, kind }
     }
 }

@@ -119,7 +119,7 @@ fn a_value_is_chosen_before_any_node_learns_it() {
         _ => None,
     });
     let quorums = logs.expect("logs").quorums;
-    let says: Vec<&str> = quorums.iter().map(|quorum| &*quorum.says.en).collect();
+    let says: Vec<&str> = quorums.iter().map(|quorum| &*quorum.text.en).collect();
     assert_eq!(says, ["1.1 promised by 3 of 3", "X chosen: accepted by 2 of 3"]);
 }
 
@@ -132,7 +132,7 @@ fn history(run: &Run, event: u32) -> History {
 fn a_client_gets_the_chosen_value_not_its_own() {
     let run = Run::of(scenario("1/paxos-other-value"));
     let History { operations, explained, .. } = history(&run, run.len() - 1);
-    let says: Vec<&str> = operations.iter().map(|operation| &*operation.says.en).collect();
+    let says: Vec<&str> = operations.iter().map(|operation| &*operation.text.en).collect();
     assert_eq!(says, ["propose X → X", "propose Y → X"]);
     assert!(matches!(explained, Explained::InOrder(order) if order.len() == 2));
 }
@@ -153,7 +153,7 @@ fn a_wrong_response_is_explained_by_the_conflicting_operation() {
     ] {
         let run = Run::of(scenario(&format!("1/{id}")));
         let Explained::Not(not) = history(&run, run.len() - 1).explained else { panic!("{id} is explained") };
-        assert_eq!((&*not.says.en, &not.excluded_by[..]), (expected, excluded_by));
+        assert_eq!((&*not.text.en, &not.excluded_by[..]), (expected, excluded_by));
     }
 }
 

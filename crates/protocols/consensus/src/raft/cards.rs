@@ -76,7 +76,7 @@ fn with_band(card: Card, node: NodeId, server: &Server, servers: &[&Server], lea
         say!("term {term}", "任期 {term}")
     };
     let plain = |kind, text: Text| Some(Band::new(kind, text.clone(), text));
-    let band = match server.standing {
+    let band = match server.state {
         RaftState::Leader(_) => {
             let is_stale = servers.iter().any(|other| is_leader(other) && other.term() > term);
             return with_leader_band(card, &detail, &format!("t{term}"), is_stale, lease);
@@ -121,7 +121,7 @@ pub(super) fn label(message: &Message, context: &EventContext) -> MessageLabel {
         Message::PreVote { term, .. } => with_term(Text::same("PreVote"), *term),
         Message::PreVoted { granted: true, .. } => MessageLabel::of(Text::new("yes", "同意")),
         Message::PreVoted { granted: false, .. } => MessageLabel::of(Text::new("no", "拒绝")),
-        Message::Vote { term, .. } => with_term(Text::same("RequestVote"), *term),
+        Message::RequestVote { term, .. } => with_term(Text::same("RequestVote"), *term),
         Message::Voted { granted: true, .. } => MessageLabel::of(Text::new("granted", "投票")),
         Message::Voted { granted: false, .. } => MessageLabel::of(Text::new("denied", "拒绝")),
         Message::Append(append) => append_label(append),
@@ -144,7 +144,7 @@ pub(super) fn label(message: &Message, context: &EventContext) -> MessageLabel {
             short: Text::same("Snapshot"),
             ..with_index(Text::same("InstallSnapshot"), snapshot.last.index)
         },
-        Message::Lead { .. } => MessageLabel::of(Text::same("TimeoutNow")),
+        Message::TimeoutNow { .. } => MessageLabel::of(Text::same("TimeoutNow")),
         Message::AskIndex { .. } => MessageLabel::of(Text::same("ReadIndex")),
         Message::Index { index, .. } => {
             MessageLabel::new(literal(format_args!("commitIndex = {index}")), Text::same("commitIndex"))
@@ -152,7 +152,7 @@ pub(super) fn label(message: &Message, context: &EventContext) -> MessageLabel {
         Message::Add { .. } => request_label(false),
         Message::Read { .. } => request_label(true),
         &Message::Value { number, value } => response_label(Response::Value { number, value }, context),
-        &Message::Elsewhere { number, leader } => response_label(Response::Elsewhere { number, leader }, context),
+        &Message::NotLeader { number, leader } => response_label(Response::NotLeader { number, leader }, context),
     }
 }
 

@@ -160,7 +160,7 @@ impl Durable for Disk {
     type Record = Record;
 
     /// `forget` drops the last entry.
-    fn intervene(&mut self, key: &str, _arguments: &[u32]) -> bool {
+    fn on_custom_fault(&mut self, key: &str, _arguments: &[u32]) -> bool {
         let last = self.log.last().index;
         let applies = key == "forget" && last > self.log.snapshot.last.index;
         if applies {

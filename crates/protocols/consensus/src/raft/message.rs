@@ -37,8 +37,7 @@ pub enum Message {
     ///
     /// The paper's RequestVote.
     #[request("vote" = "RequestVote", "RequestVote", "Candidate 请求投票，带上任期、lastLogIndex 和 lastLogTerm。")]
-    #[doc(alias = "RequestVote")]
-    Vote {
+    RequestVote {
         term: u32,
         last: EntryId,
         /// The election is part of a leadership transfer, so it overrides leader stickiness.
@@ -69,8 +68,7 @@ pub enum Message {
     /// TimeoutNow makes the target of a leadership transfer start an election immediately.
     #[request("lead" = "TimeoutNow", "TimeoutNow", "转移 Leader 时，让目标节点立即发起选举。")]
     #[about]
-    #[doc(alias = "TimeoutNow")]
-    Lead { term: u32 },
+    TimeoutNow { term: u32 },
     /// A client request to increment the counter.
     #[request("add", "加一", "客户端请求给计数器加一。")]
     Add { number: u32 },
@@ -84,8 +82,7 @@ pub enum Message {
     ///
     /// Known as NotLeader.
     #[word("elsewhere" = "NotLeader", "NotLeader", "本节点不是 Leader；若已知当前 Leader，则将客户端重定向到该节点。")]
-    #[doc(alias = "NotLeader")]
-    Elsewhere { number: u32, leader: Option<NodeId> },
+    NotLeader { number: u32, leader: Option<NodeId> },
     /// A follower sends ReadIndex to get the leader's commitIndex before serving a read.
     #[request("ask-index" = "ReadIndex", "ReadIndex", "Follower 处理读请求前，向 Leader 获取 commitIndex。")]
     #[about]
@@ -102,7 +99,7 @@ impl Message {
         match self {
             Message::PreVote { term, .. }
             | Message::PreVoted { term, .. }
-            | Message::Vote { term, .. }
+            | Message::RequestVote { term, .. }
             | Message::Voted { term, .. }
             | Message::Append(Append { term, .. })
             | Message::Heartbeat(Append { term, .. })
@@ -111,8 +108,8 @@ impl Message {
             | Message::Snapshot { term, .. }
             | Message::AskIndex { term, .. }
             | Message::Index { term, .. }
-            | Message::Lead { term } => Some(*term),
-            Message::Add { .. } | Message::Read { .. } | Message::Value { .. } | Message::Elsewhere { .. } => None,
+            | Message::TimeoutNow { term } => Some(*term),
+            Message::Add { .. } | Message::Read { .. } | Message::Value { .. } | Message::NotLeader { .. } => None,
         }
     }
 
@@ -125,16 +122,16 @@ impl Message {
 impl ClientMessages for Message {
     type Timer = Timer;
     const NEXT: Timer = Timer::Next;
-    const PATIENCE: Timer = Timer::Patience;
+    const TIMEOUT: Timer = Timer::Timeout;
 
-    fn ask(number: u32, reads: bool) -> Message {
+    fn send_request(number: u32, reads: bool) -> Message {
         if reads { Message::Read { number } } else { Message::Add { number } }
     }
 
     fn answer(&self) -> Option<Response> {
         match *self {
             Message::Value { number, value } => Some(Response::Value { number, value }),
-            Message::Elsewhere { number, leader } => Some(Response::Elsewhere { number, leader }),
+            Message::NotLeader { number, leader } => Some(Response::NotLeader { number, leader }),
             _ => None,
         }
     }
@@ -149,8 +146,7 @@ pub enum Timer {
     Election,
     /// The leader's next heartbeat is due.
     #[word("beat" = "heartbeat timer", "心跳定时器", "Leader 发送下一次心跳。")]
-    #[doc(alias = "Heartbeat")]
-    Beat,
+    Heartbeat,
     /// The leadership transfer didn't finish in time.
     #[word("handover" = "transfer timeout", "转移超时", "Leader 转移没有按时完成。")]
     HandOver,
@@ -161,8 +157,7 @@ pub enum Timer {
     ///
     /// The request timeout.
     #[word("patience" = "request timeout", "请求超时", "请求超时，客户端换一台服务器重试。")]
-    #[doc(alias = "Timeout")]
-    Patience,
+    Timeout,
 }
 
 impl Message {}

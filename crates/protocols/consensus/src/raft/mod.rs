@@ -114,14 +114,14 @@ impl Definition for Raft {
     const SUMMARY: Text = words::SUMMARY;
     const MODELLED: &'static [Text] = words::MODELLED;
     const NOT_MODELLED: &'static [Text] = words::NOT_MODELLED;
-    const INTERVENTIONS: &'static [CustomFault] = CUSTOM_FAULTS;
+    const CUSTOM_FAULTS: &'static [CustomFault] = CUSTOM_FAULTS;
     const REQUESTS: &'static [&'static str] = &["write", "members", "hand-over"];
     const PROPERTIES: &'static [Property] = properties::PROPERTIES;
     const TERMS: &'static [Term] = words::TERMS;
     const SERVICE_PROPERTIES: &'static [&'static str] =
         &["healthy-leader-stays", "answered", "elections-go-on", "replication-goes-on"];
     const KEY_TIMEOUTS: &'static [&'static str] = &["election", "heartbeat"];
-    const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
+    const SCENARIOS: &'static [ScenarioSpec] = scenarios::ENTRIES;
     const OPERATIONS: &'static [CustomFault] = &[REQUEST];
     const SANDBOXES: &'static [Sandbox] = scenarios::SANDBOXES;
     const TIMEOUT_TIMERS: &'static [&'static str] = &["election", "handover", "patience"];
@@ -156,7 +156,7 @@ impl Definition for Raft {
         settings.conflict()
     }
 
-    fn is_judged(settings: &Settings, property: &Property) -> bool {
+    fn is_checked(settings: &Settings, property: &Property) -> bool {
         match property.id {
             id if id == properties::LEASE_REVOCATION.id => settings.reads == settings::Reads::Lease,
             // In a sandbox, the user deposes healthy leaders on purpose.

@@ -86,7 +86,7 @@ fn server_log(
         leader.or(Some(replica)).and_then(|replica| replica.server).map_or(Members::default(), |server| server.members);
     ServerLog {
         node: replica.node,
-        place: match replica.server.map(|server| &server.standing) {
+        role: match replica.server.map(|server| &server.state) {
             None => ServerRole::Down,
             _ if members.all() >> replica.node.0 & 1 == 0 => ServerRole::Left,
             _ if members.learners >> replica.node.0 & 1 == 1 => ServerRole::Learns,
@@ -124,7 +124,7 @@ fn quorums(replicas: &[Replica], leader: Option<&Replica>, context: &EventContex
     let servers = voters.count_ones();
     let mut quorums = Vec::new();
     for replica in replicas {
-        let Some((votes, decides)) = replica.server.and_then(|server| match &server.standing {
+        let Some((votes, decides)) = replica.server.and_then(|server| match &server.state {
             RaftState::Candidate { votes, .. } => Some((*votes, false)),
             RaftState::Leader(leadership) => Some((leadership.votes, true)),
             _ => None,
@@ -137,7 +137,7 @@ fn quorums(replicas: &[Replica], leader: Option<&Replica>, context: &EventContex
         let voters = members(replicas, votes);
         let name = context.display_name(replica.node);
         let count = voters.len();
-        let says = match decides {
+        let text = match decides {
             // The cluster may have grown since the election.
             true if count < majority(servers as usize) => {
                 say!("{name} won with {count} votes", "{name:#}以 {count} 票当选")
@@ -145,7 +145,7 @@ fn quorums(replicas: &[Replica], leader: Option<&Replica>, context: &EventContex
             true => say!("{name} won {count} of {servers} votes", "{name:#}以 {count}/{servers} 票当选"),
             false => say!("{name}: {count} of {servers}", "{name:#}获得 {count}/{servers} 票"),
         };
-        quorums.push(Quorum { on: QuorumOn::Epoch, servers: voters, decides, says });
+        quorums.push(Quorum { on: QuorumOn::Epoch, servers: voters, decides, text });
     }
     let Some(leader) = leader else { return quorums };
     let log = leader.log();
@@ -164,14 +164,14 @@ fn quorums(replicas: &[Replica], leader: Option<&Replica>, context: &EventContex
     if let Some(id) = committed {
         let by = stored_on(id);
         let count = by.len();
-        let says = say!("committed: on {count} of {servers}", "已提交：{count}/{servers} 台");
-        quorums.push(Quorum { on: QuorumOn::Entry(id.index), servers: by, decides: true, says });
+        let text = say!("committed: on {count} of {servers}", "已提交：{count}/{servers} 台");
+        quorums.push(Quorum { on: QuorumOn::Entry(id.index), servers: by, decides: true, text });
     }
     if let Some(id) = newest.filter(|id| committed.is_none_or(|committed| committed.index < id.index)) {
         let by = stored_on(id);
         let count = by.len();
-        let says = say!("on {count} of {servers}, older term", "{count}/{servers} 台，但属于旧任期");
-        quorums.push(Quorum { on: QuorumOn::Entry(id.index), servers: by, decides: false, says });
+        let text = say!("on {count} of {servers}, older term", "{count}/{servers} 台，但属于旧任期");
+        quorums.push(Quorum { on: QuorumOn::Entry(id.index), servers: by, decides: false, text });
     }
     quorums
 }

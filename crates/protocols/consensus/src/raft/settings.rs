@@ -36,8 +36,7 @@ settings! {
             .help("How many times a second client reads the counter.", "另一个客户端读取计数器的次数。"),
         interval: Span = shared::INTERVAL,
         /// The request timeout.
-        #[doc(alias = "timeout")]
-        patience: Span = shared::TIMEOUT,
+        timeout: Span = shared::TIMEOUT,
         election: Span = time("election", Span::millis(1)..=DURATION_MAX, Span::millis(150))
             .named("Election timeout", "选举超时")
             .help(
@@ -52,7 +51,7 @@ settings! {
                 "选举超时随机增量的上限，用于降低选票被瓜分的概率。",
             )
             .cited("Ongaro, Ousterhout 2014: Raft, extended version, §5.2"),
-        beat: Span = time("heartbeat", Span::millis(1)..=DURATION_MAX, Span::millis(50))
+        heartbeat_interval: Span = time("heartbeat", Span::millis(1)..=DURATION_MAX, Span::millis(50))
             .named("Heartbeat interval", "心跳间隔")
             .help("The time between the leader's heartbeats.", "Leader 发送心跳的间隔。")
             .source("a third of the election timeout; etcd: --heartbeat-interval", "选举超时的三分之一；etcd：--heartbeat-interval"),
@@ -340,8 +339,8 @@ impl Settings {
             first: if reads && self.reads_at > 0 { self.reads_at } else { self.first },
             begins: client::after_election(self.election, self.latency, self.fsync),
             interval: self.interval,
-            patience: self.patience,
-            again: self.beat,
+            timeout: self.timeout,
+            again: self.heartbeat_interval,
         }
     }
 
@@ -356,7 +355,7 @@ impl Settings {
         if self.first.max(self.slow_disk).max(self.members_at_start).max(self.reads_at) > servers {
             return Some(say!("There are only {servers} servers.", "集群中只有 {servers} 台服务器。"));
         }
-        (self.beat >= self.election).then(|| {
+        (self.heartbeat_interval >= self.election).then(|| {
             Text::new("The heartbeat interval must be shorter than the election timeout.", "心跳间隔必须小于选举超时。")
         })
     }

@@ -31,7 +31,7 @@ pub(super) fn cards(context: &EventContext, settings: &Settings) -> Vec<Card> {
 pub(super) fn label(message: &Message, request: Option<&Message>, context: &EventContext) -> MessageLabel {
     let word = |word| MessageLabel::of(Text::same(word));
     match message {
-        Message::Ask { command, .. } => {
+        Message::Request { command, .. } => {
             let (long, short) = match command {
                 Command::Add { expires: 0, .. } => (Text::new("add lock, no TTL", "add lock，无 TTL"), "add"),
                 Command::Add { expires, .. } => (say!("add lock, TTL {expires} s", "add lock，TTL {expires} s"), "add"),
@@ -41,8 +41,8 @@ pub(super) fn label(message: &Message, request: Option<&Message>, context: &Even
             };
             MessageLabel::new(long, Text::same(short))
         }
-        Message::Answer { reply, .. } => match (reply, request) {
-            (Reply::Stored, Some(Message::Ask { command: Command::Add { .. }, .. })) => {
+        Message::Response { reply, .. } => match (reply, request) {
+            (Reply::Stored, Some(Message::Request { command: Command::Add { .. }, .. })) => {
                 explained("STORED", &Text::new("acquired", "加锁成功"))
             }
             (Reply::Stored, Some(_)) => explained("STORED", &Text::new("released", "已释放")),

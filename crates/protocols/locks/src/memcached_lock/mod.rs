@@ -73,13 +73,13 @@ impl Definition for MemcachedLock {
     const SUMMARY: Text = words::SUMMARY;
     const MODELLED: &'static [Text] = words::MODELLED;
     const NOT_MODELLED: &'static [Text] = words::NOT_MODELLED;
-    const INTERVENTIONS: &'static [CustomFault] = CUSTOM_FAULTS;
+    const CUSTOM_FAULTS: &'static [CustomFault] = CUSTOM_FAULTS;
     const OPERATIONS: &'static [CustomFault] = locking::operations::OPERATIONS;
     const PROPERTIES: &'static [Property] = &PROPERTY_LIST;
     const TERMS: &'static [Term] = words::TERMS;
     const SERVICE_PROPERTIES: &'static [&'static str] = &["every-client-is-served", "freed-after-a-crash"];
     const KEY_TIMEOUTS: &'static [&'static str] = &["lease"];
-    const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
+    const SCENARIOS: &'static [ScenarioSpec] = scenarios::ENTRIES;
     const SANDBOXES: &'static [Sandbox] = scenarios::SANDBOXES;
     const TIMEOUT_TIMERS: &'static [&'static str] = &["no-reply", "lease-end"];
     const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
@@ -156,7 +156,7 @@ impl Probe for MemcachedLock {
     /// Leases end on a tick of the server's clock, which counts whole seconds since startup.
     fn lease_end(message: &Memcached, at: Instant, running_since: Instant) -> Option<Instant> {
         match message {
-            Memcached::Ask { command: Command::Add { expires, .. }, .. } => {
+            Memcached::Request { command: Command::Add { expires, .. }, .. } => {
                 let ticks = at.since(running_since).as_micros() / Span::seconds(1).as_micros();
                 let expires = u64::try_from(*expires).ok().filter(|expires| *expires > 0)?;
                 Some(running_since + Span::seconds(ticks + expires))

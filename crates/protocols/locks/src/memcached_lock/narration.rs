@@ -17,10 +17,10 @@ type Event<'a> = narration::Event<'a, AddState>;
 pub(super) fn narrate(context: &EventContext) -> Option<Text> {
     let event = &Event::of(context);
     match (context.step().kind, event.told(), event.timer()) {
-        (_, Some((from, Memcached::Ask { command, .. })), _) => on_request(event, from, command),
-        (_, Some((_, Memcached::Answer { reply, .. })), _) => on_response(event, reply),
+        (_, Some((from, Memcached::Request { command, .. })), _) => on_request(event, from, command),
+        (_, Some((_, Memcached::Response { reply, .. })), _) => on_response(event, reply),
         (_, _, Some(Timer::Own(_))) => on_timeout(event),
-        (StepKind::Strike(_), ..) => event.operation().or_else(|| on_fault(event)),
+        (StepKind::Inject(_), ..) => event.operation().or_else(|| on_fault(event)),
         _ => event.common(),
     }
 }
@@ -34,13 +34,13 @@ fn holder(nodes: &[Arc<dyn Node>], node: NodeId) -> Option<Hold> {
 // -- At a server -----------------------------------------------------------------------------------------------------
 
 fn on_request(event: &Event, from: NodeId, command: &Command) -> Option<Text> {
-    let client = event.moment.display_name(from);
-    let here = event.moment.display_name(event.node);
-    let was = holder(event.moment.before, event.node);
-    let other = was.filter(|hold| hold.client != from).map(|hold| event.moment.display_name(hold.client));
+    let client = event.context.display_name(from);
+    let here = event.context.display_name(event.node);
+    let was = holder(event.context.before, event.node);
+    let other = was.filter(|hold| hold.client != from).map(|hold| event.context.display_name(hold.client));
     let reply = event.says().find_map(|said| match said {
-        Memcached::Answer { reply, .. } => Some(reply),
-        Memcached::Ask { .. } => None,
+        Memcached::Response { reply, .. } => Some(reply),
+        Memcached::Request { .. } => None,
     });
     let nothing =
         || say!("There is no lock on {here} for {client} to release", "{here:#}上没有{client:#}的锁，无需释放");
@@ -100,7 +100,7 @@ fn on_request(event: &Event, from: NodeId, command: &Command) -> Option<Text> {
 // -- At a client -----------------------------------------------------------------------------------------------------
 
 fn on_response(event: &Event, reply: &Reply) -> Option<Text> {
-    let here = event.moment.display_name(event.node);
+    let here = event.context.display_name(event.node);
     let before = event.before()?;
     let after = event.after()?;
     Some(match (before.stage(), after.stage()) {
@@ -128,15 +128,15 @@ fn on_response(event: &Event, reply: &Reply) -> Option<Text> {
 
 /// Whether any server still stores this client's lock.
 fn left_behind(event: &Event) -> bool {
-    let mut nodes = (0..event.moment.after.len() as u8).map(NodeId);
-    nodes.any(|node| holder(event.moment.after, node).is_some_and(|hold| hold.client == event.node))
+    let mut nodes = (0..event.context.after.len() as u8).map(NodeId);
+    nodes.any(|node| holder(event.context.after, node).is_some_and(|hold| hold.client == event.node))
 }
 
 fn on_timeout(event: &Event) -> Option<Text> {
-    let here = event.moment.display_name(event.node);
+    let here = event.context.display_name(event.node);
     let before = event.before()?;
     let after = event.after()?;
-    let server = |node: NodeId| event.moment.display_name(node);
+    let server = |node: NodeId| event.context.display_name(node);
     let was = server(before.recipe().server());
     let is = server(after.recipe().server());
     Some(if was != is {
@@ -152,15 +152,15 @@ fn on_timeout(event: &Event) -> Option<Text> {
 // -- Faults ----------------------------------------------------------------------------------------------------------
 
 fn on_fault(event: &Event) -> Option<Text> {
-    let here = event.moment.display_name(event.node);
+    let here = event.context.display_name(event.node);
     if event.holder_dies() {
         return Some(say!(
             "{here} crashes holding the lock: only a TTL can free it now",
             "{here:#}持锁时宕机：只能靠过期时间释放锁"
         ));
     }
-    let holder = event.moment.display_name(holder(event.moment.before, event.node)?.client);
-    let (server, _) = look::<Server<Message>>(&**event.moment.after.get(event.node.index())?)?;
+    let holder = event.context.display_name(holder(event.context.before, event.node)?.client);
+    let (server, _) = look::<Server<Message>>(&**event.context.after.get(event.node.index())?)?;
     match server.map(|server| server.memory().kept(LOCK).is_some()) {
         Some(true) => None,
         Some(false) => Some(say!(

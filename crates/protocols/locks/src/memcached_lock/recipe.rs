@@ -80,7 +80,7 @@ impl AddState {
         self.asked += 1;
         let number = self.asked;
         let server = self.servers.choose(turn.now());
-        turn.send(server, Message::Service(Memcached::Ask { number, command: command.clone() }));
+        turn.send(server, Message::Service(Memcached::Request { number, command: command.clone() }));
         turn.set(TimerOf::Own(Timer::Reply(number)), self.settings.request_timeout);
         self.awaited = Some(Awaited { number, request, command, server, attempts });
         Progress::Nothing
@@ -142,7 +142,7 @@ impl Recipe for AddState {
             think: settings.think,
             work: settings.work,
             retry: Distribution::Uniform { from: Span::ZERO, to: settings.retry },
-            patience: settings.request_timeout,
+            timeout: settings.request_timeout,
             heeds_lease: settings.heeds_lease,
             looks_again: settings.looks_again,
             releases_lost: false,
@@ -192,7 +192,7 @@ impl Recipe for AddState {
     }
 
     fn receive(&mut self, _from: NodeId, message: &Memcached, hold: Hold, turn: &mut Turn<Self>) -> Progress {
-        let Memcached::Answer { number, reply } = message else { return Progress::Nothing };
+        let Memcached::Response { number, reply } = message else { return Progress::Nothing };
         let Some(awaited) = self.awaited.take_if(|awaited| awaited.number == *number) else {
             return Progress::Nothing;
         };

@@ -112,13 +112,13 @@ impl Definition for RedisLock {
     const SUMMARY: Text = words::SUMMARY;
     const MODELLED: &'static [Text] = words::MODELLED;
     const NOT_MODELLED: &'static [Text] = words::NOT_MODELLED;
-    const INTERVENTIONS: &'static [CustomFault] = CUSTOM_FAULTS;
+    const CUSTOM_FAULTS: &'static [CustomFault] = CUSTOM_FAULTS;
     const OPERATIONS: &'static [CustomFault] = locking::operations::OPERATIONS;
     const PROPERTIES: &'static [Property] = &PROPERTY_LIST;
     const TERMS: &'static [Term] = words::TERMS;
     const SERVICE_PROPERTIES: &'static [&'static str] = &["every-client-is-served", "freed-after-a-crash"];
     const KEY_TIMEOUTS: &'static [&'static str] = &["lease"];
-    const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
+    const SCENARIOS: &'static [ScenarioSpec] = scenarios::ENTRIES;
     const SANDBOXES: &'static [Sandbox] = scenarios::SANDBOXES;
     const TIMEOUT_TIMERS: &'static [&'static str] = &["waited", "no-reply", "lease-end"];
     const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
@@ -132,7 +132,7 @@ impl Definition for RedisLock {
     }
 
     /// In a sandbox, the user decides whether a holder ever releases the lock.
-    fn is_judged(settings: &Settings, property: &Property) -> bool {
+    fn is_checked(settings: &Settings, property: &Property) -> bool {
         !settings.is_sandbox || property.id != locking::property::SERVED.id
     }
 

@@ -148,7 +148,7 @@ impl SingleInstance {
     fn send(&mut self, command: Command, turn: &mut Turn<Self>) -> u32 {
         self.asked += 1;
         let number = self.asked;
-        turn.send(self.master, Message::Service(Redis::Ask { number, command }));
+        turn.send(self.master, Message::Service(Redis::Request { number, command }));
         number
     }
 
@@ -308,7 +308,7 @@ impl Recipe for SingleInstance {
             think: settings.think,
             work: settings.work,
             retry: Distribution::Uniform { from: Span::ZERO, to: settings.retry },
-            patience: settings.request_timeout,
+            timeout: settings.request_timeout,
             heeds_lease: settings.heeds_lease,
             looks_again: false,
             releases_lost: false,
@@ -392,7 +392,7 @@ impl Recipe for SingleInstance {
 
     fn receive(&mut self, from: NodeId, message: &Redis, hold: Hold, turn: &mut Turn<Self>) -> Progress {
         match message {
-            Redis::Answer { number, reply } => {
+            Redis::Response { number, reply } => {
                 if let Some(awaited) = self.awaited.take_if(|awaited| awaited.number == *number) {
                     turn.cancel(TimerOf::Own(Timer::Reply(*number)));
                     return self.on_reply(awaited.request, reply, hold, turn);

@@ -18,8 +18,8 @@ pub(super) fn narrate(context: &EventContext) -> Option<Text> {
     let event = &Event::of(context);
     match context.step().kind {
         StepKind::Deliver(_) => match event.told() {
-            Some((from, Redis::Ask { command, .. })) => on_command(event, from, command),
-            Some((from, Redis::Answer { reply, .. })) => on_response(event, from, reply),
+            Some((from, Redis::Request { command, .. })) => on_command(event, from, command),
+            Some((from, Redis::Response { reply, .. })) => on_response(event, from, reply),
             _ => event.common(),
         },
         StepKind::Fire(timer) => match event.timer() {
@@ -28,14 +28,14 @@ pub(super) fn narrate(context: &EventContext) -> Option<Text> {
             None => on_server_timer(event, *context.trace.local(timer).payload.get()?),
         },
         StepKind::Durable(_) => event.common().or_else(|| event.logged()),
-        StepKind::Strike(_) => event.operation().or_else(|| on_fault(event)),
+        StepKind::Inject(_) => event.operation().or_else(|| on_fault(event)),
         _ => None,
     }
 }
 
 /// The number of instances on which this hold has an unexpired key after the event, and the total.
 fn count_grants(event: &Event, hold: Hold) -> (usize, usize) {
-    let nodes = event.moment.after;
+    let nodes = event.context.after;
     let all = (0..nodes.len() as u8).map(NodeId);
     let masters = all.clone().filter(|node| look::<Server<Message>>(&*nodes[node.index()]).is_some()).count();
     (all.filter(|node| event.unexpired_holder(nodes, *node) == Some(hold)).count(), masters)
@@ -44,9 +44,9 @@ fn count_grants(event: &Event, hold: Hold) -> (usize, usize) {
 // -- At an instance --------------------------------------------------------------------------------------------------
 
 fn on_command(event: &Event, from: NodeId, command: &Command) -> Option<Text> {
-    let client = event.moment.display_name(from);
+    let client = event.context.display_name(from);
     let node = event.name();
-    if Event::server(event.moment.before, event.node).is_some_and(Server::stays_out) {
+    if Event::server(event.context.before, event.node).is_some_and(Server::stays_out) {
         return Some(say!(
             "{node} ignores the request during its restart delay",
             "{node:#}处于延迟重启期间，不处理请求"
@@ -54,10 +54,10 @@ fn on_command(event: &Event, from: NodeId, command: &Command) -> Option<Text> {
     }
     let was = match command {
         // A grant names the expired lock that it replaces.
-        Command::Set { .. } => Event::holder(event.moment.before, event.node),
-        _ => event.unexpired_holder(event.moment.before, event.node),
+        Command::Set { .. } => Event::holder(event.context.before, event.node),
+        _ => event.unexpired_holder(event.context.before, event.node),
     };
-    let is = Event::holder(event.moment.after, event.node);
+    let is = Event::holder(event.context.after, event.node);
     let other = was.filter(|hold| hold.client != from).map(|hold| event.client_name(hold));
     Some(match command {
         Command::Set { .. } => match (is.filter(|hold| hold.client == from && is != was), other) {
@@ -132,7 +132,7 @@ fn on_server_timer(event: &Event, timer: ServerTimer) -> Option<Text> {
 
 fn on_response(event: &Event, from: NodeId, reply: &Reply) -> Option<Text> {
     let node = event.name();
-    let server = event.moment.display_name(from);
+    let server = event.context.display_name(from);
     let before = event.before()?;
     let after = event.after()?;
     let quorum = after.recipe().quorum();
@@ -218,8 +218,8 @@ fn on_fault(event: &Event) -> Option<Text> {
             "{node:#}持锁时宕机，只能等各节点上的锁过期"
         ));
     }
-    let holder = event.client_name(event.unexpired_holder(event.moment.before, event.node)?);
-    let (server, disk) = look::<Server<Message>>(&**event.moment.after.get(event.node.index())?)?;
+    let holder = event.client_name(event.unexpired_holder(event.context.before, event.node)?);
+    let (server, disk) = look::<Server<Message>>(&**event.context.after.get(event.node.index())?)?;
     match (server, disk.keys().kept(LOCK)) {
         (Some(_), _) => None,
         (None, Some(_)) => {

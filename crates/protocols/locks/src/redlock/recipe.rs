@@ -72,7 +72,7 @@ impl Majority {
         self.rounds += 1;
         let number = self.rounds;
         for master in masters {
-            turn.send(*master, Message::Service(Redis::Ask { number, command: command.clone() }));
+            turn.send(*master, Message::Service(Redis::Request { number, command: command.clone() }));
         }
         Round::new(number, turn.now(), masters.len() as u8)
     }
@@ -179,7 +179,7 @@ impl Recipe for Majority {
             } else {
                 Distribution::Uniform { from: Span::ZERO, to: settings.retry }
             },
-            patience: settings.request_timeout,
+            timeout: settings.request_timeout,
             heeds_lease: settings.heeds_lease,
             looks_again: settings.looks_again,
             releases_lost: false,
@@ -242,7 +242,7 @@ impl Recipe for Majority {
     }
 
     fn receive(&mut self, from: NodeId, message: &Redis, hold: Hold, turn: &mut Turn<Self>) -> Progress {
-        let Redis::Answer { number, reply } = message else { return Progress::Nothing };
+        let Redis::Response { number, reply } = message else { return Progress::Nothing };
         if *number == self.acquired_in && *reply == Reply::Ok {
             self.granted.insert(from);
         }

@@ -89,7 +89,7 @@ fn safety_holds_under_drops_delays_and_minority_crashes() {
         let first = pick("master", 0, 5) as u8;
         for master in [first, (first + 1) % 5] {
             let at = Instant::from_micros(pick("crash", u64::from(master), 1_000_000));
-            scenario.faults.push(Fault::Crash { node: NodeId(3 + master), place: InjectionPoint::At(at) });
+            scenario.faults.push(Fault::Crash { node: NodeId(3 + master), injection_point: InjectionPoint::At(at) });
         }
         let run = Run::of(scenario);
         for property in [property::ONE_HOLDER, property::NO_STALE_WRITE, property::OWNER_RELEASES] {

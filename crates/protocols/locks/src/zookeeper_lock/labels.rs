@@ -23,7 +23,7 @@ pub(super) fn label(message: &Message, request: Option<&Message>, context: &Even
         Message::FromClient { said, .. } => match said {
             FromClient::Connect { session: None, .. } => MessageLabel::routine(Text::new("connect", "连接")),
             FromClient::Connect { .. } => MessageLabel::of(Text::new("reconnect", "重连")),
-            FromClient::Ask { request, .. } => request_label(request),
+            FromClient::Request { request, .. } => request_label(request),
             FromClient::Ping => routine("ping"),
             FromClient::Renew { .. } => routine("setWatches"),
         },
@@ -35,11 +35,11 @@ pub(super) fn label(message: &Message, request: Option<&Message>, context: &Even
                 _ => MessageLabel::routine(Text::new("connected", "已连接")),
             },
             ToClient::Expired => MessageLabel::new(Text::new("session expired", "会话已过期"), Text::same("Expired")),
-            ToClient::Reply { answer: Ok(response), .. } => MessageLabel {
-                is_routine: matches!(request, Some(FromClient::Ask { request: Request::Close, .. })),
+            ToClient::Reply { response: Ok(response), .. } => MessageLabel {
+                is_routine: matches!(request, Some(FromClient::Request { request: Request::Close, .. })),
                 ..response_label(response)
             },
-            ToClient::Reply { answer: Err(error), .. } => MessageLabel::of(literal(format_args!("{error:?}"))),
+            ToClient::Reply { response: Err(error), .. } => MessageLabel::of(literal(format_args!("{error:?}"))),
             ToClient::Happened { event, .. } => {
                 let kind = literal(format_args!("Node{:?}", event.kind));
                 MessageLabel::new(literal(format_args!("{kind} {}", znode(&event.path))), kind)

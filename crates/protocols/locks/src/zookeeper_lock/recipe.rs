@@ -241,10 +241,12 @@ impl Queueing {
                 Progress::Lost
             }
             ClientEvent::Event(event) => self.on_watch_event(&event),
-            ClientEvent::Answer { number, answer } => match self.awaited.take_if(|awaited| awaited.number == number) {
-                Some(awaited) => self.on_response(awaited.request, answer, hold, turn),
-                None => Progress::Nothing,
-            },
+            ClientEvent::Response { number, response } => {
+                match self.awaited.take_if(|awaited| awaited.number == number) {
+                    Some(awaited) => self.on_response(awaited.request, response, hold, turn),
+                    None => Progress::Nothing,
+                }
+            }
         }
     }
 
@@ -267,7 +269,7 @@ impl Recipe for Queueing {
             think: settings.think,
             work: settings.work,
             retry: Distribution::Fixed(Span::ZERO),
-            patience: settings.request_timeout,
+            timeout: settings.request_timeout,
             heeds_lease: false,
             looks_again: false,
             releases_lost: settings.releases_first,
@@ -338,11 +340,11 @@ impl Recipe for Queueing {
         self.settings.heeds_suspension && (self.suspended || now >= self.library.suspended_at())
     }
 
-    fn face(&self, stage: Stage) -> NodeStatus {
+    fn status(&self, stage: Stage) -> NodeStatus {
         match stage {
-            Stage::Asking => NodeStatus { word: Text::new("Joining", "排队中"), mood: StatusKind::Busy },
+            Stage::Asking => NodeStatus { word: Text::new("Joining", "排队中"), kind: StatusKind::Busy },
             Stage::Holding(_) if self.suspended => {
-                NodeStatus { word: Text::new("Suspended", "已挂起"), mood: StatusKind::Waiting }
+                NodeStatus { word: Text::new("Suspended", "已挂起"), kind: StatusKind::Waiting }
             }
             _ => stage.status(),
         }

@@ -76,7 +76,7 @@ impl Cluster<'_> {
             Some(LogCell { text, term: write.term, is_committed: server.is_some_and(|it| index <= it.applied) })
         };
         let card = Card::new(Icon::Database)
-            .log(Text::same(self.settings.way.log_name()), log.end(), &cell)
+            .log(Text::same(self.settings.strategy.log_name()), log.end(), &cell)
             .with(KEY, server.map_or(FieldValue::Absent, |server| self.value(server)))
             .field(TERM, literal(server.map_or(durable_term(disk), |server| server.term)));
         let Some(server) = server else { return card };
@@ -106,7 +106,7 @@ impl Cluster<'_> {
             return card.band(Some(fenced));
         }
         let successor = self.primary.filter(|primary| primary.term > server.term);
-        let is_waiting = self.settings.way != SyncMode::Asynchronous && !own.writers.is_empty();
+        let is_waiting = self.settings.strategy != SyncMode::Asynchronous && !own.writers.is_empty();
         let primary = Text::new("Primary", "主库");
         let (kind, state, short) = if successor.is_some() {
             let old = Text::new("Old primary", "旧主库");
@@ -161,7 +161,7 @@ pub(super) fn label(message: &Message, mode: SyncMode) -> MessageLabel {
     let position = |index: u32| say!("position {index}", "位点 {index}");
     let term = |term: &u32| say!("(term {term})", "任期 {term}");
     match message {
-        Message::Client(message) | Message::PassBack { answer: message, .. } => cards::label(message),
+        Message::Client(message) | Message::PassBack { response: message, .. } => cards::label(message),
         Message::PassOn(request) => named(Text::new("forward", "转发"), &cards::request_label(request.verb).long),
         Message::Follow { term: number } => {
             let long = say!("follow me, term {number}", "切主通知，任期 {number}");

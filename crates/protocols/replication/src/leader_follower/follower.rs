@@ -94,7 +94,7 @@ impl Server {
         else {
             return;
         };
-        let (index, message) = match self.settings.way {
+        let (index, message) = match self.settings.strategy {
             SyncMode::Asynchronous => return,
             SyncMode::AfterSync | SyncMode::AfterCommit => (received, Message::Received { index: received, term }),
             SyncMode::Applied => (self.applied, Message::Applied { index: self.applied, term }),

@@ -61,7 +61,7 @@ impl Server {
     /// Pending writes get an error: their outcome is unknown, since the next primary may or may not have them.
     pub(super) fn step_down(&mut self, turn: &mut Turn<Self>) {
         let ServerState::Leads(primary) = &self.state else { return };
-        turn.cancel(Timer::Beat);
+        turn.cancel(Timer::Heartbeat);
         for &(index, request) in &primary.writers {
             turn.cancel(Timer::WaitLimit { index });
             respond(request, ClientMessage::Error { number: request.number }, turn);
@@ -135,7 +135,7 @@ impl Server {
         if self.applied < primary.inherited {
             return;
         }
-        let is_async = (self.settings.way == SyncMode::Asynchronous || primary.is_degraded) && !is_fenced;
+        let is_async = (self.settings.strategy == SyncMode::Asynchronous || primary.is_degraded) && !is_fenced;
         let done = if is_async { durable } else { primary.acked };
         for (index, request) in primary.writers.extract_if(.., |(index, _)| *index <= done) {
             turn.cancel(Timer::WaitLimit { index });
@@ -147,7 +147,7 @@ impl Server {
                 Session { position: self.log.position(index), last_write: Some(turn.wall()), first_read_at: None };
             respond(request, ClientMessage::Done { number: request.number, session }, turn);
         }
-        let visible = if self.settings.way == SyncMode::AfterCommit { durable } else { done };
+        let visible = if self.settings.strategy == SyncMode::AfterCommit { durable } else { done };
         if visible > self.applied {
             self.set_applied(visible);
             self.wake_reads(turn);
@@ -163,7 +163,7 @@ impl Server {
 
     pub(super) fn schedule_heartbeat(&self, turn: &mut Turn<Self>) {
         if self.settings.has_monitor() {
-            turn.set(Timer::Beat, self.settings.heartbeat_interval());
+            turn.set(Timer::Heartbeat, self.settings.heartbeat_interval());
         }
     }
 

@@ -21,8 +21,7 @@ pub enum Message {
         number: u32,
         client: NodeId,
         /// The response.
-        #[doc(alias = "response")]
-        answer: ClientMessage,
+        response: ClientMessage,
     },
 
     /// The primary tells a server to replicate from it, like CHANGE REPLICATION SOURCE TO.
@@ -112,8 +111,7 @@ pub enum Timer {
     #[word("served", "处理完成", "排队的请求处理完毕。")]
     Served {
         /// The request ID.
-        #[doc(alias = "request_id")]
-        ticket: u32,
+        request_id: u32,
         request: Request,
     },
     /// The primary stops waiting for a replica's ACK.
@@ -123,16 +121,14 @@ pub enum Timer {
     #[word("read-wait" = "read wait timeout", "等待位点超时", "读请求等待从库回放到指定位点，等待超时。")]
     ReadWait {
         /// The request ID.
-        #[doc(alias = "request_id")]
-        ticket: u32,
+        request_id: u32,
     },
     /// The server retries a broken connection.
     #[word("reconnect", "重连", "连接断开后尝试重连。")]
     Reconnect,
     /// The primary sends its next heartbeat.
     #[word("beat" = "next heartbeat", "下一次心跳", "主库发送下一次心跳。")]
-    #[doc(alias = "Heartbeat")]
-    Beat,
+    Heartbeat,
     /// The monitor has received no heartbeat within the failure-detection timeout.
     #[word("silence" = "heartbeat timeout", "心跳超时", "监控节点在故障检测超时内没有收到主库的心跳。")]
     Silence,

@@ -75,12 +75,12 @@ impl Definition for LeaderFollower {
     const MODELLED: &'static [Text] = words::MODELLED;
     const NOT_MODELLED: &'static [Text] = words::NOT_MODELLED;
     const TERMS: &'static [Term] = words::TERMS;
-    const INTERVENTIONS: &'static [CustomFault] = words::CUSTOM_FAULTS;
+    const CUSTOM_FAULTS: &'static [CustomFault] = words::CUSTOM_FAULTS;
     const PROPERTIES: &'static [Property] = properties::PROPERTIES;
     const SERVICE_PROPERTIES: &'static [&'static str] = &["available"];
     const KEY_TIMEOUTS: &'static [&'static str] = &["wait-limit", "timeout"];
     const NATURAL_LIMITS: &'static [&'static str] = &["writes"];
-    const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
+    const SCENARIOS: &'static [ScenarioSpec] = scenarios::ENTRIES;
     const OPERATIONS: &'static [CustomFault] = &[read(SERVER), write(SERVER), BURST];
     const SANDBOXES: &'static [Sandbox] = scenarios::SANDBOXES;
     const TIMEOUT_TIMERS: &'static [&'static str] = &["timeout", "wait-limit", "read-wait", "silence"];
@@ -152,7 +152,7 @@ impl Definition for LeaderFollower {
     }
 
     fn label(message: &trace::Message, _context: &EventContext, settings: &Settings) -> Option<MessageLabel> {
-        Some(cards::label(message.payload.get()?, settings.way))
+        Some(cards::label(message.payload.get()?, settings.strategy))
     }
 
     fn panels(context: &EventContext, world: &World, settings: &Settings) -> Vec<Panel> {

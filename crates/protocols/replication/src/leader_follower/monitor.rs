@@ -56,7 +56,7 @@ impl Role for FailoverMonitor {
         }
     }
 
-    fn face(&self, _disk: &Disk) -> NodeStatus {
+    fn status(&self, _disk: &Disk) -> NodeStatus {
         match self.candidates {
             Some(_) => NodeStatus::new("Failing over", "切换中", StatusKind::Waiting),
             None => NodeStatus::new("Monitoring", "监控中", StatusKind::Idle),
@@ -66,7 +66,7 @@ impl Role for FailoverMonitor {
 
 impl FailoverMonitor {
     fn reset_timeout(&self, turn: &mut Turn<Self>) {
-        turn.set(Timer::Silence, self.settings.patience);
+        turn.set(Timer::Silence, self.settings.failover_after);
     }
 
     /// A semi-sync write is on two servers, so any set of all servers but one includes it.

@@ -103,7 +103,7 @@ impl AtServer<'_> {
     /// The responses that it sends in this event, directly or through another server.
     fn responses(&self) -> impl Iterator<Item = &ClientMessage> {
         self.context.sent().filter_map(|(_, message)| match message {
-            Message::Client(answer) | Message::PassBack { answer, .. } => Some(answer),
+            Message::Client(response) | Message::PassBack { response, .. } => Some(response),
             _ => None,
         })
     }
@@ -163,7 +163,7 @@ impl AtServer<'_> {
             }
             Message::Follow { .. } => say!("{me} starts replicating from {from}", "{me:#}开始从{from:#}复制"),
             Message::Subscribe { .. } if self.context.sends("log") => {
-                let log = self.after.settings.way.log_name();
+                let log = self.after.settings.strategy.log_name();
                 say!(
                     "{me} sends its {log} to {from}, starting at their last common position",
                     "{me:#}从双方日志一致的位点开始，向{from:#}发送 {log}"
@@ -205,7 +205,7 @@ impl AtServer<'_> {
         Some(match (verb, self.responses().next(), forwarded) {
             (_, Some(ClientMessage::Refused { .. }), _) => self.rejection(),
             (Verb::Write(value), ..) if after.log.end() > before.log.end() => {
-                let log = self.after.settings.way.log_name();
+                let log = self.after.settings.strategy.log_name();
                 say!("{me} appends x = {value} to its {log}", "{me:#}把 x = {value} 写入 {log}")
             }
             (Verb::Read, Some(_), _) => self.read(),
@@ -290,7 +290,7 @@ impl AtServer<'_> {
         {
             say!("{me} acknowledges x = {last} before its fsync", "x = {last} 还没刷盘，{me:#}就返回了 ACK")
         } else if context.writes("entry") {
-            let log = self.after.settings.way.log_name();
+            let log = self.after.settings.strategy.log_name();
             say!("{me} receives the {log} up to x = {last}", "{me:#}收到 {log}，最新一条是 x = {last}")
         } else if matches!(after.state, ServerState::Follows(ReplicaState { is_streaming: true, .. })) {
             say!("{me} is up to date with {from}", "{me:#}已与{from:#}同步")
@@ -330,7 +330,7 @@ impl AtServer<'_> {
                 "{me:#}通知其他实例切换复制源，改从本实例复制"
             ));
         } else if self.context.sends("subscribe") {
-            let log = self.after.settings.way.log_name();
+            let log = self.after.settings.strategy.log_name();
             return Some(say!("{me} reports its position and requests the {log}", "{me:#}上报位点，请求 {log}"));
         }
         let Record::Entry { write: Write { value, .. }, .. } = *record else { return None };
@@ -395,7 +395,7 @@ impl AtServer<'_> {
                     "{me:#}还没追上主库，把读请求转发给{primary:#}"
                 )
             }
-            Timer::Beat => say!("{me} sends a heartbeat", "{me:#}发送心跳"),
+            Timer::Heartbeat => say!("{me} sends a heartbeat", "{me:#}发送心跳"),
             Timer::Reconnect => say!("{me} tries to reconnect", "{me:#}尝试重连"),
             Timer::WaitLimit { .. } | Timer::Silence => return None,
         })

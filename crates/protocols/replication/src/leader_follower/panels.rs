@@ -14,7 +14,7 @@ pub(super) fn logs(context: &EventContext, world: &World, settings: &Settings) -
         .filter(|server| server.leads())
         .max_by_key(|primary| primary.term);
     Logs {
-        title: match settings.way {
+        title: match settings.strategy {
             SyncMode::Applied => Text::new("WALs", "各库的 WAL"),
             _ => Text::new("Binlogs", "各库的 binlog"),
         },
@@ -49,11 +49,11 @@ fn server_log(node: NodeId, primary: Option<&Server>, context: &EventContext, wo
             is_new: index > before,
         })
     });
-    let place =
+    let role =
         server.map_or(ServerRole::Down, |server| if server.leads() { ServerRole::Leads } else { ServerRole::Follows });
     let term = server.map_or(disk.term.map_or(FIRST_TERM, |(term, _)| term), |server| server.term);
     let lease = server.and_then(|server| lease(server, node, world));
-    Some(ServerLog { node, place, epoch: Epoch::of(term), snapshot: 0, entries: entries.collect(), applied, lease })
+    Some(ServerLog { node, role, epoch: Epoch::of(term), snapshot: 0, entries: entries.collect(), applied, lease })
 }
 
 fn lease(server: &Server, node: NodeId, world: &World) -> Option<Lease> {

@@ -60,12 +60,12 @@ impl Server {
             Route::Local if self.settings.service == Span::ZERO => self.serve(request, turn),
             Route::Local => {
                 let done = self.enqueue_work(turn.now());
-                turn.set(Timer::Served { ticket: self.next_request_id(), request }, done.since(turn.now()));
+                turn.set(Timer::Served { request_id: self.next_request_id(), request }, done.since(turn.now()));
             }
             Route::Wait => {
                 let request_id = self.next_request_id();
                 self.waiting_reads.push((request_id, request));
-                turn.set(Timer::ReadWait { ticket: request_id }, self.settings.read_wait);
+                turn.set(Timer::ReadWait { request_id }, self.settings.read_wait);
             }
             elsewhere => forward_or_reject(request, elsewhere, turn),
         }
@@ -101,7 +101,7 @@ impl Server {
         let applied = self.log.position(self.applied);
         let due: Vec<_> = self.waiting_reads.extract_if(.., |(_, read)| read.session.position <= applied).collect();
         for (request_id, read) in due {
-            turn.cancel(Timer::ReadWait { ticket: request_id });
+            turn.cancel(Timer::ReadWait { request_id });
             self.dispatch(read, turn);
         }
     }
@@ -137,7 +137,7 @@ fn forward_or_reject(request: Request, route: Route, turn: &mut Turn<Server>) {
 pub(super) fn respond(request: Request, response: ClientMessage, turn: &mut Turn<Server>) {
     match request.via {
         Some(server) => {
-            turn.send(server, Message::PassBack { number: request.number, client: request.client, answer: response })
+            turn.send(server, Message::PassBack { number: request.number, client: request.client, response })
         }
         None => turn.send(request.client, Message::Client(response)),
     }

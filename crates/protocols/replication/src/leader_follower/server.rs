@@ -95,7 +95,7 @@ impl Role for Server {
                 self.on_request(Request { client: from, number, verb, session, via: None }, turn);
             }
             Message::PassOn(request) => self.on_request(Request { via: Some(from), ..request }, turn),
-            Message::PassBack { client, ref answer, .. } => turn.send(client, Message::Client(answer.clone())),
+            Message::PassBack { client, ref response, .. } => turn.send(client, Message::Client(response.clone())),
 
             Message::Follow { term } | Message::Subscribe { term, .. } if term < self.term => self.redirect(from, turn),
             Message::Follow { term } => self.on_follow(from, term, turn),
@@ -121,9 +121,9 @@ impl Role for Server {
             Timer::Apply { index } => self.apply(index, turn),
             Timer::Served { request, .. } => self.on_served(request, turn),
             Timer::WaitLimit { .. } => self.on_ack_timeout(turn),
-            Timer::ReadWait { ticket } => self.on_read_timeout(ticket, turn),
+            Timer::ReadWait { request_id } => self.on_read_timeout(request_id, turn),
             Timer::Reconnect => self.connect(turn),
-            Timer::Beat => self.send_heartbeat(turn),
+            Timer::Heartbeat => self.send_heartbeat(turn),
             Timer::Silence => {}
         }
     }
@@ -149,7 +149,7 @@ impl Role for Server {
         }
     }
 
-    fn intervene(&mut self, key: &str, arguments: &[u32], turn: &mut Turn<Self>) -> bool {
+    fn on_custom_fault(&mut self, key: &str, arguments: &[u32], turn: &mut Turn<Self>) -> bool {
         match (key, &mut self.state, arguments) {
             (LARGE_WRITE, ServerState::Leads(primary), _) => primary.next_is_large = true,
             (REPORT, ServerState::Follows(_), &[seconds]) => {
@@ -160,7 +160,7 @@ impl Role for Server {
         true
     }
 
-    fn face(&self, _disk: &Disk) -> NodeStatus {
+    fn status(&self, _disk: &Disk) -> NodeStatus {
         let (en, zh, kind) = match &self.state {
             ServerState::Leads(primary) if self.applied < primary.inherited => {
                 ("Catching up", "追赶主库中", StatusKind::Busy)

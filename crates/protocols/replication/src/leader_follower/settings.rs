@@ -9,8 +9,7 @@ use faultline_sim::time::TIME_MAX_MICROS;
 settings! {
     pub struct Settings {
         /// The strategy.
-        #[doc(alias = "strategy")]
-        way: SyncMode = choice("way")
+        strategy: SyncMode = choice("way")
             .named("Replication mode", "复制模式")
             .help(
                 "Whether the primary acknowledges a write only after one replica has received or applied it.", "主库返回成功之前，是否等待一个从库收到或回放这次写入。",
@@ -56,8 +55,7 @@ settings! {
                 "Whether a monitor replaces an unresponsive primary, and whether the old primary is fenced.", "主库失联后是否由监控节点切换，以及是否隔离旧主库。",
             ),
         /// The request timeout.
-        #[doc(alias = "timeout")]
-        patience: Span = time("failover-after", Span::millis(30)..=DURATION_MAX, Span::seconds(3))
+        failover_after: Span = time("failover-after", Span::millis(30)..=DURATION_MAX, Span::seconds(3))
             .named("Failure-detection timeout", "故障检测超时")
             .help(
                 "How long the monitor waits for a heartbeat. The heartbeat interval is a third of this timeout, and the lease is 90% of it.", "监控节点超过该时长未收到心跳，就发起主从切换。心跳间隔是该时长的 1/3，租约是该时长的 90%。",
@@ -190,24 +188,24 @@ impl Settings {
 
     /// The heartbeat interval.
     pub fn heartbeat_interval(&self) -> Span {
-        Span::micros(self.patience.as_micros() / 3)
+        Span::micros(self.failover_after.as_micros() / 3)
     }
 
     /// The lease duration. It is shorter than the failure-detection timeout, to allow for clock drift.
     pub fn lease(&self) -> Span {
-        Span::micros(self.patience.as_micros() / 10 * 9)
+        Span::micros(self.failover_after.as_micros() / 10 * 9)
     }
 
     /// Whether the primary falls back to asynchronous replication when no ACK arrives.
     pub(super) fn falls_back(&self) -> bool {
-        self.way != SyncMode::Asynchronous && self.degrades
+        self.strategy != SyncMode::Asynchronous && self.degrades
     }
 
     /// Whether the parameter can affect a run, given the others.
     pub(super) fn applies(&self, key: &str) -> bool {
         match key {
             "read-wait" => self.reads == Reads::Wait,
-            "unconfirmed" => self.way != SyncMode::Asynchronous,
+            "unconfirmed" => self.strategy != SyncMode::Asynchronous,
             "wait-limit" => self.falls_back(),
             "failover-after" => self.has_monitor(),
             "requests" | "writes" => matches!(self.clients, Clients::Load | Clients::Crowd),

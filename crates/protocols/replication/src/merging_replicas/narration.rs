@@ -44,11 +44,11 @@ pub(super) fn narrate(context: &EventContext) -> Option<Text> {
     }
     match (step.kind, context.fired(), cause(context, after).filter(|_| before != after)) {
         (_, Some(Timer::Round), _) => round(context, here, disk.snapshot()?),
-        (StepKind::Fire(_) | StepKind::Strike(_), _, Some(Cause::Update(update))) => {
+        (StepKind::Fire(_) | StepKind::Inject(_), _, Some(Cause::Update(update))) => {
             Some(updated(here, update, &before.state, &after.state))
         }
         (_, Some(Timer::User(update)), None) if before == after => Some(refused(here, *update, &after.state.value())),
-        (StepKind::Strike(_), _, Some(Cause::Blank)) => Some(reinstalled(here, replica.author(step.node), step.node)),
+        (StepKind::Inject(_), _, Some(Cause::Blank)) => Some(reinstalled(here, replica.author(step.node), step.node)),
         _ => None,
     }
 }

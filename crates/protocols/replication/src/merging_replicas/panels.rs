@@ -20,7 +20,7 @@ pub(super) fn panels(view: &View, settings: &Settings) -> Vec<Panel> {
 
 fn entries(view: &View, state: &State, object: Object) -> Vec<QueuedMessage> {
     let marked = |items: &[Item], mark: &str, kind| -> Vec<QueuedMessage> {
-        items.iter().map(|item| QueuedMessage { name: mark.to_owned(), state: item.text(), mood: kind }).collect()
+        items.iter().map(|item| QueuedMessage { name: mark.to_owned(), state: item.text(), kind }).collect()
     };
     match state {
         State::AddWins(set) => tagged(set, Item::text),
@@ -38,7 +38,7 @@ fn entries(view: &View, state: &State, object: Object) -> Vec<QueuedMessage> {
             vec![QueuedMessage {
                 name: stamp(held),
                 state: Text::new("timestamp", "时间戳"),
-                mood: StatusKind::Holding,
+                kind: StatusKind::Holding,
             }]
         }
     }
@@ -46,11 +46,11 @@ fn entries(view: &View, state: &State, object: Object) -> Vec<QueuedMessage> {
 
 /// Each value with its dots, then the causal context.
 fn tagged<V: Copy + Ord>(set: &Siblings<V>, text: fn(V) -> Text) -> Vec<QueuedMessage> {
-    let entry = |value| QueuedMessage { name: dots(set, &value), state: text(value), mood: StatusKind::Holding };
+    let entry = |value| QueuedMessage { name: dots(set, &value), state: text(value), kind: StatusKind::Holding };
     let seen = (!set.context().is_empty()).then(|| QueuedMessage {
         name: set.context().written(identity_name),
         state: Text::new("tags seen", "已观察到的标签"),
-        mood: StatusKind::Idle,
+        kind: StatusKind::Idle,
     });
     set_of(set.values()).into_iter().map(entry).chain(seen).collect()
 }
@@ -59,7 +59,7 @@ fn counts(view: &View, counter: &Counter, sign: &str, object: Object) -> impl It
     counter.0.entries().map(move |entry| {
         let author = display_name(view, object, entry.replica);
         let state = say!("{author}'s count", "{author:#}的计数");
-        QueuedMessage { name: format!("{sign}{}", entry.counter), state, mood: StatusKind::Holding }
+        QueuedMessage { name: format!("{sign}{}", entry.counter), state, kind: StatusKind::Holding }
     })
 }
 

@@ -100,7 +100,7 @@ fn name(view: &View, identity: NodeId) -> Text {
 
 /// Whether a disk may have changed in this step: by an fsync, or by a crash that unsynced writes survive.
 fn touches_disk(view: &View) -> bool {
-    matches!(view.step.kind, StepKind::Durable(_) | StepKind::Strike(_))
+    matches!(view.step.kind, StepKind::Durable(_) | StepKind::Inject(_))
 }
 
 /// The durable state of this step's replica, if it may have changed.

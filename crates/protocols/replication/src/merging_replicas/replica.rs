@@ -108,7 +108,7 @@ impl Role for Replica {
         }
     }
 
-    fn intervene(&mut self, key: &str, _arguments: &[u32], turn: &mut Turn<Self>) -> bool {
+    fn on_custom_fault(&mut self, key: &str, _arguments: &[u32], turn: &mut Turn<Self>) -> bool {
         let update = match key {
             "add-milk" => Update::Add(Item::Milk),
             "add-eggs" => Update::Add(Item::Eggs),
@@ -124,7 +124,7 @@ impl Role for Replica {
         self.update(update, turn)
     }
 
-    fn face(&self, _disk: &Disk) -> NodeStatus {
+    fn status(&self, _disk: &Disk) -> NodeStatus {
         if self.unconfirmed.is_empty() {
             NodeStatus::new("Idle", "空闲", StatusKind::Idle)
         } else {

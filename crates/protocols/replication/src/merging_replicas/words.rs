@@ -48,7 +48,7 @@ pub const NOT_MODELLED: &[Text] = &[
 /// Declares each custom fault and its term from a key, the objects it applies to, a name and help text.
 macro_rules! custom_faults {
     ($($key:literal at $($object:path),+: ($en:literal, $zh:literal), ($help:literal, $help_zh:literal);)*) => {
-        pub const INTERVENTIONS: &[CustomFault] = &[$(CustomFault {
+        pub const CUSTOM_FAULTS: &[CustomFault] = &[$(CustomFault {
             key: $key,
             name: Text::new($en, $zh),
             help: Text::new($help, $help_zh),

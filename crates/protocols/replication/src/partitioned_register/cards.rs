@@ -21,18 +21,19 @@ pub(super) fn cards(context: &EventContext, world: &World, settings: &Settings) 
         if !settings.servers().any(|server| server == node) {
             return clients.card(node, &is_lost);
         }
-        let replica =
-            replicas.iter().find(|replica| replica.node == node && (settings.way != Strategy::OneCopy || node == S2));
+        let replica = replicas
+            .iter()
+            .find(|replica| replica.node == node && (settings.strategy != Strategy::OneCopy || node == S2));
         let Some(StoredReplica { disk, .. }) = replica else {
             return Card::new(Icon::Server).field(Text::new("forwards to", "转发给"), context.display_name(S2));
         };
         let stored = disk.content.values();
         let card = Card::new(Icon::Database).field(KEY, listed(&stored));
-        let card = with_version(card, disk.content.version, stored.len(), settings.way);
+        let card = with_version(card, disk.content.version, stored.len(), settings.strategy);
         // Under load the value changes with every request.
         let shown = if clients.is_load { &[][..] } else { &stored };
         let card = card.band(value_band(shown));
-        match settings.way {
+        match settings.strategy {
             Strategy::Lease => with_lease(card, node, shown, &view, world, settings),
             Strategy::Leader if node == S2 => with_leader_band(card, &detail(shown, 1), "", false, None),
             _ if !clients.is_load && awaits_quorum(&view, node) => {
@@ -113,9 +114,9 @@ pub(super) fn label(message: &Message) -> MessageLabel {
             let verb = request.writes.map_or(Verb::Read, Verb::Write);
             named(Text::new("forward", "转发"), &cards::request_label(verb).long)
         }
-        Message::Answer { request: Request { writes: Some(_), .. }, .. } => MessageLabel::of(Text::same("OK")),
-        Message::Answer { values, .. } => MessageLabel::of(assignment(values)),
-        Message::Ask { .. } => MessageLabel::of(Text::new("query", "查询")),
+        Message::Response { request: Request { writes: Some(_), .. }, .. } => MessageLabel::of(Text::same("OK")),
+        Message::Response { values, .. } => MessageLabel::of(assignment(values)),
+        Message::Request { .. } => MessageLabel::of(Text::new("query", "查询")),
         Message::Have { version, .. } => MessageLabel::of(value(version)),
         Message::Store { request, version } => {
             let name =

@@ -40,7 +40,7 @@ impl Role for Server {
 
     fn start(settings: &Settings, turn: &mut Turn<Self>) -> Self {
         let leads = turn.me() == LEADER;
-        let has_followers = settings.way == Strategy::Leader;
+        let has_followers = settings.strategy == Strategy::Leader;
         let peers = settings.peers(turn.me()).filter(|peer| has_followers && (leads || *peer == LEADER));
         let replicator = Replicator::start(peers, turn);
         Server { stores_data: leads || has_followers, replica: Replica::recovered(turn.disk()), replicator }
@@ -53,7 +53,7 @@ impl Role for Server {
                     self.serve(request, from, turn);
                 }
             }
-            (Message::Answer { request, values }, _) => request.respond(request.client, values.clone(), turn),
+            (Message::Response { request, values }, _) => request.respond(request.client, values.clone(), turn),
             _ => Replicator::receive(from, message, &mut self.replica, turn),
         }
     }
@@ -66,7 +66,7 @@ impl Role for Server {
         self.replicator.disconnected(peer, turn);
     }
 
-    fn face(&self, disk: &Disk) -> NodeStatus {
+    fn status(&self, disk: &Disk) -> NodeStatus {
         if self.stores_data { disk.status() } else { NodeStatus::new("Proxy", "代理", StatusKind::Idle) }
     }
 }

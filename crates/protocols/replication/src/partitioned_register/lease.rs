@@ -233,7 +233,7 @@ impl Role for Server {
             Message::Vote { epoch, version } => self.on_vote(from, epoch, version, turn),
             Message::Superseded { epoch } if epoch > self.epoch => self.follow(epoch, turn),
             Message::Forward { request } if leads && self.replica.takes(request) => self.serve(request, from, turn),
-            Message::Answer { request, ref values } => {
+            Message::Response { request, ref values } => {
                 self.retryable.take_if(|retryable| *retryable == request);
                 self.cancel_leader_timeout(turn);
                 request.respond(request.client, values.clone(), turn);
@@ -255,7 +255,7 @@ impl Role for Server {
         }
     }
 
-    fn face(&self, disk: &Disk) -> NodeStatus {
+    fn status(&self, disk: &Disk) -> NodeStatus {
         match self.state {
             LeaseState::Follows => disk.status(),
             LeaseState::Asks { .. } => NodeStatus::new("Candidate", "Candidate", StatusKind::Waiting),

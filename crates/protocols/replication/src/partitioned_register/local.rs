@@ -48,7 +48,7 @@ impl Role for Server {
     fn start(settings: &Settings, turn: &mut Turn<Self>) -> Self {
         let replicator = Replicator::start(settings.peers(turn.me()), turn);
         Server {
-            keeps_siblings: settings.way == Strategy::Versions,
+            keeps_siblings: settings.strategy == Strategy::Versions,
             replica: Replica::recovered(turn.disk()),
             replicator,
         }
@@ -74,7 +74,7 @@ impl Role for Server {
         self.replicator.disconnected(peer, turn);
     }
 
-    fn face(&self, disk: &Disk) -> NodeStatus {
+    fn status(&self, disk: &Disk) -> NodeStatus {
         disk.status()
     }
 }

@@ -32,7 +32,7 @@ type Responses = SortedMap<NodeId, Option<Version>>;
 impl Server {
     fn query(&mut self, request: Request, turn: &mut Turn<Self>) {
         if self.settings.read_quorum() > 1 {
-            self.settings.peers(turn.me()).for_each(|peer| turn.send(peer, Message::Ask { request }));
+            self.settings.peers(turn.me()).for_each(|peer| turn.send(peer, Message::Request { request }));
         }
         self.enter(request, Phase::Asking { responses: map_of([(turn.me(), self.version(turn))]) }, turn);
     }
@@ -47,7 +47,9 @@ impl Server {
         }
         let holders = responses.values().filter(|response| tag(**response) == tag(newest)).count();
         match newest {
-            Some(version) if self.settings.way == Strategy::WriteBack && holders < self.settings.write_quorum() => {
+            Some(version)
+                if self.settings.strategy == Strategy::WriteBack && holders < self.settings.write_quorum() =>
+            {
                 self.replica.keep(&Content::of(newest), turn);
                 self.store(request, version, turn);
             }
@@ -66,7 +68,7 @@ impl Server {
     fn enter(&mut self, request: Request, phase: Phase, turn: &mut Turn<Self>) {
         self.open = Some((request, phase));
         if self.has_quorum_timeout(request) {
-            turn.set(Timer::Patience, Span::micros(self.settings.timeout.as_micros() / 5));
+            turn.set(Timer::Timeout, Span::micros(self.settings.timeout.as_micros() / 5));
         }
         self.advance_if_quorum(turn);
     }
@@ -78,7 +80,7 @@ impl Server {
         };
         if let Some((request, phase)) = self.open.take_if(has_quorum) {
             if self.has_quorum_timeout(request) {
-                turn.cancel(Timer::Patience);
+                turn.cancel(Timer::Timeout);
             }
             self.advance(request, phase, turn);
         }
@@ -133,7 +135,9 @@ impl Role for Server {
 
     fn receive(&mut self, from: NodeId, message: &Message, turn: &mut Turn<Self>) {
         match (message, &mut self.open) {
-            (&Message::Ask { request }, _) => turn.send(from, Message::Have { request, version: self.version(turn) }),
+            (&Message::Request { request }, _) => {
+                turn.send(from, Message::Have { request, version: self.version(turn) })
+            }
             (&Message::Store { request, version }, _) => self.on_store(from, request, version, turn),
             (Message::Have { request, version }, Some((open, Phase::Asking { responses }))) if request == open => {
                 responses.insert(from, *version);
@@ -165,7 +169,7 @@ impl Role for Server {
         }
     }
 
-    fn face(&self, disk: &Disk) -> NodeStatus {
-        NodeStatus { mood: if self.open.is_some() { StatusKind::Waiting } else { StatusKind::Idle }, ..disk.status() }
+    fn status(&self, disk: &Disk) -> NodeStatus {
+        NodeStatus { kind: if self.open.is_some() { StatusKind::Waiting } else { StatusKind::Idle }, ..disk.status() }
     }
 }

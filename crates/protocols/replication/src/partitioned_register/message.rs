@@ -16,15 +16,13 @@ pub enum Message {
     Forward { request: Request },
     /// The leader's response to a forwarded request.
     #[word("answer" = "response", "Leader 响应", "Leader 处理转发来的请求后返回的响应。")]
-    #[doc(alias = "Response")]
-    Answer { request: Request, values: Vec<u32> },
+    Response { request: Request, values: Vec<u32> },
 
     /// Asks a replica for its current version.
     ///
     /// A request.
     #[request("ask" = "query", "查询版本", "查询副本的当前版本。")]
-    #[doc(alias = "Request")]
-    Ask { request: Request },
+    Request { request: Request },
     /// The version on this replica's disk.
     #[word("have" = "query response", "返回版本", "这个副本已落盘的版本。")]
     Have { request: Request, version: Option<Version> },
@@ -79,8 +77,7 @@ pub enum Timer {
     ///
     /// The request timeout.
     #[word("patience" = "quorum timeout", "多数派超时", "服务器等待多数派响应超时。")]
-    #[doc(alias = "Timeout")]
-    Patience,
+    Timeout,
     /// The leader is unresponsive and its lease has expired.
     #[word("suspect" = "leader timeout", "Leader 超时", "Leader 无响应，且租约已到期。")]
     Suspect,
@@ -135,7 +132,7 @@ impl Request {
         if sender == self.client {
             self.respond_with(values, VersionVector::default(), turn);
         } else {
-            turn.send(sender, Message::Answer { request: self, values });
+            turn.send(sender, Message::Response { request: self, values });
         }
     }
 }

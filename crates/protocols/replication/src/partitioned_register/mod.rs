@@ -76,7 +76,7 @@ impl Definition for PartitionedRegister {
     const TERMS: &'static [Term] = words::TERMS;
     const PROPERTIES: &'static [Property] = properties::PROPERTIES;
     const SERVICE_PROPERTIES: &'static [&'static str] = &["available"];
-    const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
+    const SCENARIOS: &'static [ScenarioSpec] = scenarios::ENTRIES;
     const OPERATIONS: &'static [CustomFault] = &[read(&[]), write(&[])];
     const SANDBOXES: &'static [Sandbox] = scenarios::SANDBOXES;
     const TIMEOUT_TIMERS: &'static [&'static str] = &["timeout", "patience", "suspect", "lease-ends"];
@@ -96,7 +96,7 @@ impl Definition for PartitionedRegister {
             let setup = register::Setup { name, plan, timeout: settings.timeout };
             node::<Client<Message>>(name, Text::new("Client", "客户端"), position, fsync, &setup)
         };
-        let server = match settings.way {
+        let server = match settings.strategy {
             Strategy::OneCopy | Strategy::Leader => node::<leader::Server>,
             Strategy::Majority | Strategy::WriteBack => node::<majority::Server>,
             Strategy::Lease => node::<lease::Server>,
@@ -117,7 +117,7 @@ impl Definition for PartitionedRegister {
     }
 
     fn assumptions(settings: &Settings, topology: &Topology) -> Assumptions {
-        match settings.way {
+        match settings.strategy {
             Strategy::Lease => Assumptions {
                 clocks: Clocks::BoundedDrift,
                 source: "Ongaro 2014, §6.4.1",

@@ -39,7 +39,7 @@ fn request(context: &EventContext) -> Option<Request> {
 fn read_result(context: &EventContext) -> Option<Text> {
     context.sent().find_map(|(_, message)| match message {
         Message::Client(register::Message::Value { values, .. })
-        | Message::Answer { request: Request { writes: None, .. }, values } => Some(listed(values)),
+        | Message::Response { request: Request { writes: None, .. }, values } => Some(listed(values)),
         _ => None,
     })
 }
@@ -117,7 +117,7 @@ fn quorum_event(context: &EventContext, here: &Text) -> Option<Text> {
                 "{here:#}查询其他副本的版本：{all} 个副本中需有 {needed} 个响应（含自身）"
             )
         }
-        (Message::Ask { .. }, ..) => {
+        (Message::Request { .. }, ..) => {
             let (_, Message::Have { version, .. }) = context.sent().next()? else { return None };
             let value = value_text(*version);
             say!("{here} reports x = {value} to {sender}", "{here:#}向{sender:#}返回 x = {value}")
@@ -286,7 +286,7 @@ fn local_event(context: &EventContext, here: &Text) -> Option<Text> {
         return Some(say!("{here} forwards the request to {leader}", "{here:#}把请求转发给{leader:#}"));
     }
     match message {
-        Message::Answer { .. } => {
+        Message::Response { .. } => {
             Some(say!("{here} relays {sender}'s response to the client", "{here:#}把{sender:#}的响应转发给客户端"))
         }
         Message::Update { content } | Message::CatchUp { content } => merge_event(context, here, sender, content),

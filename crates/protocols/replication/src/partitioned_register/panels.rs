@@ -7,14 +7,14 @@ use faultline_protocol::prelude::*;
 
 pub(super) fn disks(view: &View, settings: &Settings) -> Panel {
     let mailbox = |StoredReplica { node, disk, .. }| {
-        let version = disk.content.version.map(|version| (version.value, tag(view, version.tag, settings.way)));
+        let version = disk.content.version.map(|version| (version.value, tag(view, version.tag, settings.strategy)));
         let siblings = disk.content.siblings.versions().iter().map(|(dot, value)| {
             let server = display_name(view, dot.replica);
             let counter = dot.counter;
             (*value, say!("{server}, write {counter}", "{server:#}的第 {counter} 次写入"))
         });
         let letter =
-            |(value, state): (u32, Text)| QueuedMessage { name: value.to_string(), state, mood: StatusKind::Holding };
+            |(value, state): (u32, Text)| QueuedMessage { name: value.to_string(), state, kind: StatusKind::Holding };
         Mailbox {
             node,
             name: Text::new("Replica", "副本"),

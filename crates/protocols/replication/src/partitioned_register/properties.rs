@@ -57,7 +57,7 @@ pub(super) fn display_name(view: &View, server: NodeId) -> Text {
 
 /// Whether the step can change a disk or the set of live servers.
 fn may_change_replicas(view: &View) -> bool {
-    matches!(view.step.kind, StepKind::Start | StepKind::Durable(_) | StepKind::Strike(_))
+    matches!(view.step.kind, StepKind::Start | StepKind::Durable(_) | StepKind::Inject(_))
 }
 
 /// A server and the values that a local read would return.

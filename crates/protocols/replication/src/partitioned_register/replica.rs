@@ -115,7 +115,7 @@ impl Disk {
     /// The status of a server that has no special role.
     pub fn status(&self) -> NodeStatus {
         let values = listed(&self.content.values());
-        NodeStatus { word: say!("Has {values}", "值为 {}", values.zh), mood: StatusKind::Idle }
+        NodeStatus { word: say!("Has {values}", "值为 {}", values.zh), kind: StatusKind::Idle }
     }
 }
 

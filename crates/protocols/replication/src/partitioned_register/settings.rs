@@ -7,8 +7,7 @@ use faultline_protocol::prelude::*;
 settings! {
     pub struct Settings {
         /// The strategy.
-        #[doc(alias = "strategy")]
-        way: Strategy = choice("way")
+        strategy: Strategy = choice("way")
             .named("Strategy", "复制策略")
             .help("Which replicas a server must contact before it responds.", "服务器响应之前必须联系哪些副本。"),
         replicas: u8 = number("replicas", 2..=5, 3)
@@ -174,9 +173,9 @@ impl Settings {
     }
 
     pub fn conflict(&self) -> Option<Text> {
-        let has_quorums = matches!(self.way, Strategy::Majority | Strategy::WriteBack);
+        let has_quorums = matches!(self.strategy, Strategy::Majority | Strategy::WriteBack);
         match self.mistake {
-            Mistake::NoLease if self.way != Strategy::Lease => {
+            Mistake::NoLease if self.strategy != Strategy::Lease => {
                 Some(Text::new("mistake=no-lease requires way=lease", "mistake=no-lease 需要 way=lease"))
             }
             Mistake::NoWriter | Mistake::Reachable | Mistake::EarlyAnswer | Mistake::Cache if !has_quorums => {
@@ -196,7 +195,7 @@ impl Settings {
     pub(super) fn applies(&self, key: &str) -> bool {
         match key {
             "clients" | "requests" if self.is_sandbox => false,
-            "lease" => self.way == Strategy::Lease,
+            "lease" => self.strategy == Strategy::Lease,
             "requests" => self.clients == Clients::Load,
             _ => true,
         }

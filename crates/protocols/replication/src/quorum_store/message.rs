@@ -17,16 +17,14 @@ pub enum Message {
     #[request("store", "写副本", "协调节点把写入发给副本。")]
     Store {
         /// The request ID.
-        #[doc(alias = "request_id")]
-        ticket: RequestId,
+        request_id: RequestId,
         versions: Versions,
     },
     /// Asks a fallback node to store a write as a hint for an unresponsive replica.
     #[request("stand-in" = "fallback write", "代写", "请求备用节点把写入暂存为 hint，之后补发给无响应的副本。")]
     StandIn {
         /// The request ID.
-        #[doc(alias = "request_id")]
-        ticket: RequestId,
+        request_id: RequestId,
         replica: NodeId,
         versions: Versions,
     },
@@ -34,31 +32,27 @@ pub enum Message {
     #[word("ack", "确认", "写入已落盘。")]
     Ack {
         /// The request ID.
-        #[doc(alias = "request_id")]
-        ticket: RequestId,
+        request_id: RequestId,
     },
     /// The coordinator reads a node's versions.
     #[request("fetch", "读副本", "协调节点读取某个节点上的数据版本。")]
     Fetch {
         /// The request ID.
-        #[doc(alias = "request_id")]
-        ticket: RequestId,
+        request_id: RequestId,
         of_stand_in: bool,
     },
     /// The versions on the node's disk.
     #[word("copy" = "read response", "副本数据", "该节点磁盘上的版本。")]
     Copy {
         /// The request ID.
-        #[doc(alias = "request_id")]
-        ticket: RequestId,
+        request_id: RequestId,
         versions: Versions,
     },
     /// The merged versions, sent to a stale replica.
     #[request("repair", "修复", "把合并后的结果写回落后的副本。")]
     Repair {
         /// The request ID.
-        #[doc(alias = "request_id")]
-        ticket: RequestId,
+        request_id: RequestId,
         versions: Versions,
     },
     /// Replays a write that the replica missed (hinted handoff).
@@ -103,8 +97,7 @@ pub enum Timer {
     #[word("silence" = "replica timeout", "副本超时", "协调节点不再等待未响应的节点。")]
     Silence {
         /// The request ID.
-        #[doc(alias = "request_id")]
-        ticket: RequestId,
+        request_id: RequestId,
     },
     /// The next hint replay attempt is due.
     #[word("hand-off" = "handoff", "定时补发", "再次尝试补发 hint。")]

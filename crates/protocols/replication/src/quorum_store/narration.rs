@@ -26,7 +26,7 @@ pub(super) fn narrate(context: &EventContext) -> Option<Text> {
     let event = match context.step().kind {
         StepKind::Deliver(index) => scene.delivered(context.trace.message(index).name.from, context.delivered()?),
         StepKind::Fire(_) => scene.fired(context.fired()?),
-        StepKind::Strike(_) if after.settings().is_sandbox && context.sends("fetch") => Some(say!(
+        StepKind::Inject(_) if after.settings().is_sandbox && context.sends("fetch") => Some(say!(
             "{me} starts an anti-entropy repair and asks every replica for its version",
             "{me:#}发起反熵修复，向所有副本查询各自的版本"
         )),
@@ -71,14 +71,14 @@ impl Scene<'_> {
                     "{me:#}代替{replica:#}接收写入，存为 hint"
                 )
             }
-            Message::Ack { ticket } => self.acknowledged(from, *ticket),
+            Message::Ack { request_id } => self.acknowledged(from, *request_id),
             Message::Fetch { .. } => {
                 let (_, Message::Copy { versions, .. }) = self.context.sent().next()? else { return None };
                 let contents = versions.told();
                 say!("{me} returns {contents} to {from}", "{me:#}向{from:#}返回{contents:#}")
             }
-            Message::Copy { ticket, versions } => match self.before.read(*ticket).map(|read| &read.stage) {
-                Some(Stage::Comparing) if self.misses_difference(*ticket, versions) => {
+            Message::Copy { request_id, versions } => match self.before.read(*request_id).map(|read| &read.stage) {
+                Some(Stage::Comparing) if self.misses_difference(*request_id, versions) => {
                     let contents = versions.told();
                     say!(
                         "{from} has {contents} with the same timestamp, so {me} doesn't detect the mismatch",
@@ -199,7 +199,7 @@ impl Scene<'_> {
     fn fired(&self, timer: &Timer) -> Option<Text> {
         let me = self.me;
         match timer {
-            Timer::Silence { ticket } => Some(self.times_out(*ticket)),
+            Timer::Silence { request_id } => Some(self.times_out(*request_id)),
             Timer::HandOff { replica, .. } => {
                 let replica = self.context.display_name(*replica);
                 let replayed = self

@@ -23,11 +23,11 @@ pub(super) fn panels(context: &EventContext, settings: &Settings) -> Vec<Panel> 
 
 fn entries(disk: &Disk, context: &EventContext) -> Vec<QueuedMessage> {
     let version = |value: Option<u32>, state: Text| match value {
-        Some(value) => QueuedMessage { name: value.to_string(), state, mood: StatusKind::Decided(Outcome::Commit) },
+        Some(value) => QueuedMessage { name: value.to_string(), state, kind: StatusKind::Decided(Outcome::Commit) },
         None => QueuedMessage {
             name: "†".into(),
             state: say!("tombstone, {state}", "墓碑，{}", state.zh),
-            mood: StatusKind::Decided(Outcome::Abort),
+            kind: StatusKind::Decided(Outcome::Abort),
         },
     };
     let mut entries = match &disk.versions {
@@ -47,7 +47,7 @@ fn entries(disk: &Disk, context: &EventContext) -> Vec<QueuedMessage> {
     entries.extend(disk.hints.iter().map(|(replica, hint)| {
         let replica = context.display_name(*replica);
         let name = if hint.versions.is_tombstone() { "†".into() } else { hint.versions.told().en.into_owned() };
-        QueuedMessage { name, state: say!("hint for {replica}", "给{replica:#}的 hint"), mood: StatusKind::Waiting }
+        QueuedMessage { name, state: say!("hint for {replica}", "给{replica:#}的 hint"), kind: StatusKind::Waiting }
     }));
     entries
 }

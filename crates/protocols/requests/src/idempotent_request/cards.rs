@@ -73,7 +73,7 @@ fn instance_card(instance: Option<&Instance>, settings: &Settings) -> Card {
     let working =
         handled.clone().map(|key| Band::new(BandKind::Waiting, say!("handling {key}", "处理{}", key.zh), key));
     let mut card = Card::new(Icon::Server);
-    if settings.way == Strategy::Memory {
+    if settings.strategy == Strategy::Memory {
         let remembered = instance.into_iter().flat_map(Instance::memory).filter_map(payment);
         card = card.optional(Text::new("in memory", "内存中"), listed(remembered.collect(), settings));
     }
@@ -128,10 +128,10 @@ fn charges_card(view: &View, node: NodeId, icon: Icon, settings: &Settings) -> C
 
 fn database_card(view: &View, world: &World, log: &Log<Row>, settings: &Settings) -> Card {
     let node = settings.store();
-    let records_charges = !settings.way.calls_provider();
+    let records_charges = !settings.strategy.calls_provider();
     let card =
         if records_charges { charges_card(view, node, Icon::Database, settings) } else { Card::new(Icon::Database) };
-    if records_charges && (settings.way == Strategy::Memory || settings.uses_redis()) {
+    if records_charges && (settings.strategy == Strategy::Memory || settings.uses_redis()) {
         return card;
     }
     let tables = Tables::recovered(&tables::initial(settings), log);
@@ -145,7 +145,7 @@ fn database_card(view: &View, world: &World, log: &Log<Row>, settings: &Settings
         None if records_charges => Band::new(kind, say!("{keys}, no charge", "{}，未扣款", keys.zh), short),
         None => Band::new(kind, keys, short),
     };
-    if settings.way.has_tokens() {
+    if settings.strategy.has_tokens() {
         let is_unused = tables.rows().any(|row| matches!(row, Row::Token { .. }));
         let token = if is_unused { Text::new("unused", "未使用") } else { Text::new("used", "已使用") };
         let band = band(BandKind::Value, say!("token {token}", "Token {}", token.zh), token.clone());
@@ -170,7 +170,7 @@ fn database_card(view: &View, world: &World, log: &Log<Row>, settings: &Settings
     let expiry =
         ends.map(|at| Expiry { at, label: Some(Text::new("lease expires", "租约过期")), then: Some(expired) });
     let card = card.optional(KEYS, keys).band(now).expiry(expiry);
-    if !settings.way.steps().contains(&Step::Claim) {
+    if !settings.strategy.steps().contains(&Step::Claim) {
         return card;
     }
     card.lease(Text::new("lease", "租约"), ends.map(|ends| Lease { ends, length: settings.lease }))

@@ -238,7 +238,7 @@ impl Role for Client {
         }
     }
 
-    fn intervene(&mut self, key: &str, _arguments: &[u32], turn: &mut Turn<Client>) -> bool {
+    fn on_custom_fault(&mut self, key: &str, _arguments: &[u32], turn: &mut Turn<Client>) -> bool {
         match key {
             _ if !self.settings.is_sandbox => return false,
             PAY if self.customer() < u8::MAX => self.pay_next_order(turn),
@@ -260,7 +260,7 @@ impl Role for Client {
         true
     }
 
-    fn face(&self, _disk: &Diskless) -> NodeStatus {
+    fn status(&self, _disk: &Diskless) -> NodeStatus {
         match self.belief {
             _ if !self.has_order() => NodeStatus::new("Idle", "空闲", StatusKind::Idle),
             Belief::Waiting => NodeStatus::new("Waiting", "等待结果", StatusKind::Waiting),

@@ -95,7 +95,7 @@ impl Instance {
 
     fn handler(&mut self, client: Option<NodeId>, request: Request, key: Key) -> Handler {
         let (rest, reply): (&[Step], _) = match request.verb {
-            Verb::Pay => (self.settings.way.steps(), Reply::Paid(receipt(request))),
+            Verb::Pay => (self.settings.strategy.steps(), Reply::Paid(receipt(request))),
             Verb::Query => (&[Step::Look], Reply::NotFound),
             // The unique key decides between this row and that of a payment which is still in flight.
             Verb::Close => (&[Step::Insert], Reply::Closed),
@@ -149,7 +149,7 @@ impl Instance {
             }
             Step::Release => single_write(Write::Update(handler.write(State::Released), version)),
         };
-        self.call(self.settings.store(), Message::Store(store::Message::Ask { call, query }), handler, turn);
+        self.call(self.settings.store(), Message::Store(store::Message::Request { call, query }), handler, turn);
     }
 
     fn call(&mut self, peer: NodeId, message: Message, handler: Handler, turn: &mut Turn<Instance>) {
@@ -180,7 +180,7 @@ impl Instance {
     fn call_provider(&mut self, call: Call, handler: Handler, turn: &mut Turn<Instance>) {
         let key = match handler.row.key {
             // Redis can lose its record, so the provider's key must follow from the request alone.
-            Key::Payment { customer, key } if self.settings.way.claims_in_redis() => {
+            Key::Payment { customer, key } if self.settings.strategy.claims_in_redis() => {
                 u32::from(customer.unwrap_or(0)) * KEYS_PER_CUSTOMER + key
             }
             _ => handler.row.first.number,
@@ -233,7 +233,7 @@ impl Instance {
     /// Only the owner of a claim has anything to clean up.
     fn on_exception(&mut self, handler: Handler, turn: &mut Turn<Instance>) {
         let handler = Handler { rest: &[], reply: Reply::Failed, ..handler };
-        let (finish, release) = if self.settings.way.claims_in_redis() {
+        let (finish, release) = if self.settings.strategy.claims_in_redis() {
             (Step::StoreInRedis, Step::ReleaseInRedis)
         } else {
             (Step::Finish, Step::Release)
@@ -278,18 +278,18 @@ impl Role for Instance {
     fn receive(&mut self, from: NodeId, message: &Message, turn: &mut Turn<Instance>) {
         match message {
             Message::Request(request) => self.on_request(from, *request, turn),
-            Message::Store(store::Message::Answer { answer: Response::Rows(rows), .. }) => {
+            Message::Store(store::Message::Response { response: Response::Rows(rows), .. }) => {
                 self.on_scan_result(rows, turn)
             }
-            Message::Store(store::Message::Answer { call, answer }) => {
+            Message::Store(store::Message::Response { call, response }) => {
                 let Some(handler) = self.resume(call.handler, from) else { return };
-                self.on_store_response(call.step, handler, answer, turn);
+                self.on_store_response(call.step, handler, response, turn);
             }
             Message::Collected { call, receipt } => {
                 let Some(handler) = self.resume(call.handler, from) else { return };
                 self.advance(Handler { reply: Reply::Paid(*receipt), ..handler }, turn);
             }
-            Message::Redis(Redis::Answer { number, reply }) => {
+            Message::Redis(Redis::Response { number, reply }) => {
                 let Some(handler) = self.resume(*number, from) else { return };
                 self.on_redis_response(from, handler, reply, turn);
             }
@@ -306,14 +306,14 @@ impl Role for Instance {
         self.waiting.retain(|_, (awaited, _)| *awaited != peer);
     }
 
-    fn intervene(&mut self, key: &str, _arguments: &[u32], turn: &mut Turn<Instance>) -> bool {
+    fn on_custom_fault(&mut self, key: &str, _arguments: &[u32], turn: &mut Turn<Instance>) -> bool {
         match key {
             THROW => !std::mem::replace(&mut self.throws, true),
             SWEEP => {
                 let call = Call { request: 0, handler: 0, step: Step::Scan };
                 turn.send_connected(
                     self.settings.store(),
-                    Message::Store(store::Message::Ask { call, query: Query::Scan }),
+                    Message::Store(store::Message::Request { call, query: Query::Scan }),
                 );
                 true
             }
@@ -321,7 +321,7 @@ impl Role for Instance {
         }
     }
 
-    fn face(&self, _disk: &Diskless) -> NodeStatus {
+    fn status(&self, _disk: &Diskless) -> NodeStatus {
         if self.waiting.is_empty() {
             NodeStatus::new("Idle", "空闲", StatusKind::Idle)
         } else {

@@ -54,8 +54,8 @@ pub(super) fn label(message: &Message, context: &EventContext) -> Option<Message
             MessageLabel::new(Text::new("already charged", "此前已扣款"), Text::new("repeat", "重复调用"))
         }
         Message::Collected { .. } => word("charged", "已扣款"),
-        Message::Store(store::Message::Ask { call, query }) => statement(call.step, query),
-        Message::Store(store::Message::Answer { call, answer }) => match (call.step, answer) {
+        Message::Store(store::Message::Request { call, query }) => statement(call.step, query),
+        Message::Store(store::Message::Response { call, response: answer }) => match (call.step, answer) {
             (_, Response::Found(Row::Payment(row))) => MessageLabel::of(state(row.state)),
             (Step::Insert | Step::InsertAndCharge | Step::Claim, Response::RolledBack(_)) => {
                 MessageLabel::new(Text::new("duplicate key", "唯一键冲突"), Text::new("duplicate", "键冲突"))
@@ -130,14 +130,14 @@ fn redis_label(message: &Redis) -> MessageLabel {
         MessageLabel::new(say!("{verb} key: {state}", "{verb} 键：{}", state.zh), Text::same(verb))
     };
     match message {
-        Redis::Ask { command: Command::Set { value, only_new, .. }, .. } => {
+        Redis::Request { command: Command::Set { value, only_new, .. }, .. } => {
             set(if *only_new { "SET NX" } else { "SET" }, value)
         }
-        Redis::Ask { command: Command::Get { .. }, .. } => word("GET key", "GET 键"),
-        Redis::Ask { command: Command::Del { .. }, .. } => word("DEL key", "DEL 键"),
-        Redis::Ask { .. } => word("EVAL release", "EVAL 释放"),
-        Redis::Answer { reply: redis::Reply::Text(value), .. } => MessageLabel::of(redis_state(value)),
-        Redis::Answer { reply, .. } => crate::show::redis_reply(reply),
+        Redis::Request { command: Command::Get { .. }, .. } => word("GET key", "GET 键"),
+        Redis::Request { command: Command::Del { .. }, .. } => word("DEL key", "DEL 键"),
+        Redis::Request { .. } => word("EVAL release", "EVAL 释放"),
+        Redis::Response { reply: redis::Reply::Text(value), .. } => MessageLabel::of(redis_state(value)),
+        Redis::Response { reply, .. } => crate::show::redis_reply(reply),
         Redis::Changed { record: Record::Put { .. } } => {
             MessageLabel::new(Text::new("replicate SET", "复制 SET"), Text::new("replicate", "复制"))
         }

@@ -14,8 +14,8 @@ pub(super) fn measures(run: &Finished) -> Vec<Measure> {
     let requests = sent(|message| matches!(message, Message::Request(_)));
     let conflicts = sent(|message| matches!(message, Message::Reply { reply: Reply::InProgress, .. }));
     let to_provider = sent(|message| matches!(message, Message::Collect { .. }));
-    let to_store = sent(|message| matches!(message, Message::Store(store::Message::Ask { .. })));
-    let to_redis = sent(|message| matches!(message, Message::Redis(redis::message::Message::Ask { .. })));
+    let to_store = sent(|message| matches!(message, Message::Store(store::Message::Request { .. })));
+    let to_redis = sent(|message| matches!(message, Message::Redis(redis::message::Message::Request { .. })));
     let commits = trace.steps.iter().filter(|step| matches!(step.kind, StepKind::Write(_))).count() as u64;
     let count = |id, en, zh, value| run.measure(id, Text::new(en, zh), Unit::Count, Total::of(value));
     vec![

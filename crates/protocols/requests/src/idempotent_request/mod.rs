@@ -68,12 +68,12 @@ impl Definition for IdempotentRequest {
     const MODELLED: &'static [Text] = words::MODELLED;
     const NOT_MODELLED: &'static [Text] = words::NOT_MODELLED;
     const TERMS: &'static [Term] = words::TERMS;
-    const INTERVENTIONS: &'static [CustomFault] = words::CUSTOM_FAULTS;
+    const CUSTOM_FAULTS: &'static [CustomFault] = words::CUSTOM_FAULTS;
     const OPERATIONS: &'static [CustomFault] = operations::OPERATIONS;
     const PROPERTIES: &'static [Property] = properties::PROPERTIES;
     const SERVICE_PROPERTIES: &'static [&'static str] = &["not-locked-out"];
     const KEY_TIMEOUTS: &'static [&'static str] = &["lease", "timeout"];
-    const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
+    const SCENARIOS: &'static [ScenarioSpec] = scenarios::ENTRIES;
     const SANDBOXES: &'static [Sandbox] = scenarios::SANDBOXES;
     const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
 
@@ -81,7 +81,7 @@ impl Definition for IdempotentRequest {
         settings.conflict()
     }
 
-    fn is_judged(settings: &Settings, property: &Property) -> bool {
+    fn is_checked(settings: &Settings, property: &Property) -> bool {
         match property.id {
             id if id == property::RIGHT_AMOUNT.id => settings.plan == Plan::OtherAmount,
             id if id == property::OWN_RECEIPT.id => settings.plan == Plan::TwoCustomers,
@@ -130,7 +130,7 @@ impl Definition for IdempotentRequest {
                 ));
             }
         }
-        if settings.way.calls_provider() {
+        if settings.strategy.calls_provider() {
             nodes.push(node::<Provider>("p", Text::new("Provider", "支付渠道"), Position::Service(5), fsync, settings));
         }
         Topology::of(nodes, settings.latency_model.around(settings.latency), settings.latency)
@@ -142,16 +142,16 @@ impl Definition for IdempotentRequest {
 
     fn depends_on_clocks(settings: &Settings) -> bool {
         use strategy::Strategy::*;
-        !matches!(settings.way, Transaction | Memory | LookFirst | ChargeFirst | RowFirst | TokenFirst | TokenLast)
+        !matches!(settings.strategy, Transaction | Memory | LookFirst | ChargeFirst | RowFirst | TokenFirst | TokenLast)
     }
 
     fn applies(settings: &Settings, key: &str) -> bool {
         match key {
             "lease" | "errors" => {
-                settings.way.steps().contains(&strategy::Step::Claim) || settings.way.claims_in_redis()
+                settings.strategy.steps().contains(&strategy::Step::Claim) || settings.strategy.claims_in_redis()
             }
-            "retention-hours" => settings.way.claims_in_redis(),
-            "provider" => settings.way.steps().contains(&strategy::Step::CallProvider),
+            "retention-hours" => settings.strategy.claims_in_redis(),
+            "provider" => settings.strategy.steps().contains(&strategy::Step::CallProvider),
             _ => true,
         }
     }
@@ -171,7 +171,7 @@ impl Definition for IdempotentRequest {
     fn measures(run: &Finished) -> Vec<Measure> {
         let mut measures = measures::measures(run);
         // It counts from the start of the run, so it would include the time between the user's clicks.
-        if run.faults.iter().any(|fault| matches!(fault, Fault::Intervention { key: operations::PAY, .. })) {
+        if run.faults.iter().any(|fault| matches!(fault, Fault::CustomFault { key: operations::PAY, .. })) {
             measures.retain(|measure| measure.id != "answer-time");
         }
         measures

@@ -49,8 +49,10 @@ fn at_node(context: &EventContext) -> Option<Text> {
     }
     let writes = context.written().next().is_some();
     match context.delivered() {
-        Some(Message::Store(store::Message::Ask { call, query: Query::Transact(_) })) => transaction(call.step, writes),
-        Some(Message::Store(store::Message::Ask { query: Query::Get(_), .. })) if context.sends("no-row") => {
+        Some(Message::Store(store::Message::Request { call, query: Query::Transact(_) })) => {
+            transaction(call.step, writes)
+        }
+        Some(Message::Store(store::Message::Request { query: Query::Get(_), .. })) if context.sends("no-row") => {
             Some(Text::new("The database finds no matching row", "数据库没查到对应的记录"))
         }
         Some(Message::Collect { .. }) if writes => Some(Text::new(
@@ -61,7 +63,7 @@ fn at_node(context: &EventContext) -> Option<Text> {
             "The provider recognises the key and returns the original charge",
             "支付渠道发现幂等键重复，返回首次扣款的结果",
         )),
-        Some(Message::Redis(Redis::Ask { command, .. })) => in_redis::executes(context, command, here),
+        Some(Message::Redis(Redis::Request { command, .. })) => in_redis::executes(context, command, here),
         Some(Message::Redis(Redis::Everything { .. } | Redis::Changed { .. })) => {
             Some(say!("{here} replicates its master's data", "主库的数据同步到了{here:#}"))
         }
@@ -140,8 +142,8 @@ fn at_instance(context: &EventContext, instance: &Instance, here: &Text) -> Opti
     }
     let step = match context.sent().next()?.1 {
         Message::Reply { reply, .. } => return replies(received, *reply, here),
-        Message::Store(store::Message::Ask { call, .. }) | Message::Collect { call, .. } => call.step,
-        Message::Redis(Redis::Ask { command, .. }) => return in_redis::sends(received, command, here),
+        Message::Store(store::Message::Request { call, .. }) | Message::Collect { call, .. } => call.step,
+        Message::Redis(Redis::Request { command, .. }) => return in_redis::sends(received, command, here),
         _ => return None,
     };
     Some(match (received, step) {
@@ -155,10 +157,10 @@ fn at_instance(context: &EventContext, instance: &Instance, here: &Text) -> Opti
                 "{here:#}的内存里没有这个键，于是扣款"
             )
         }
-        (Message::Store(store::Message::Answer { answer: Response::Missing, .. }), _) => {
+        (Message::Store(store::Message::Response { response: Response::Missing, .. }), _) => {
             say!("{here} finds no record, so it charges the customer", "{here:#}没查到记录，于是扣款")
         }
-        (Message::Store(store::Message::Answer { answer: Response::Rows(_), .. }), _) => say!(
+        (Message::Store(store::Message::Response { response: Response::Rows(_), .. }), _) => say!(
             "The sweeper on {here} finds an abandoned payment and retries it",
             "{here:#}的补偿任务发现一笔中断的支付，开始重试"
         ),
@@ -166,7 +168,7 @@ fn at_instance(context: &EventContext, instance: &Instance, here: &Text) -> Opti
             "SET NX succeeds, so {here} calls the provider with the idempotency key",
             "SET NX 成功，{here:#}带着幂等键调用支付渠道"
         ),
-        (Message::Redis(Redis::Answer { reply: redis::Reply::Ok, .. }), _) => {
+        (Message::Redis(Redis::Response { reply: redis::Reply::Ok, .. }), _) => {
             say!("{here} sees the OK for its SET NX and charges the customer", "{here:#}收到 SET NX 的 OK，发起扣款")
         }
         (_, Step::InsertAndCharge) => {
@@ -200,10 +202,10 @@ fn at_instance(context: &EventContext, instance: &Instance, here: &Text) -> Opti
 
 fn replies(received: &Message, reply: Reply, here: &Text) -> Option<Text> {
     let is_replay = match received {
-        Message::Store(store::Message::Answer { answer, .. }) => {
-            matches!(answer, Response::Found(Row::Payment(_)) | Response::RolledBack(Some(_)))
+        Message::Store(store::Message::Response { response, .. }) => {
+            matches!(response, Response::Found(Row::Payment(_)) | Response::RolledBack(Some(_)))
         }
-        Message::Redis(Redis::Answer { reply, .. }) => matches!(reply, redis::Reply::Text(_)),
+        Message::Redis(Redis::Response { reply, .. }) => matches!(reply, redis::Reply::Text(_)),
         _ => matches!(received, Message::Request(_)),
     };
     Some(match reply {

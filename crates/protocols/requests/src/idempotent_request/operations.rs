@@ -63,7 +63,7 @@ pub fn narrate(context: &EventContext) -> Option<Text> {
         ));
     }
 
-    let is_operation = matches!(context.step().kind, StepKind::Strike(_));
+    let is_operation = matches!(context.step().kind, StepKind::Inject(_));
     if is_operation || matches!(context.fired(), Some(Timer::BackOff)) { request(context, before) } else { None }
 }
 

@@ -16,7 +16,7 @@ use faultline_sim::show::contents::{Item, Mark, Section};
 
 pub(super) fn panels(view: &View, world: &World, settings: &Settings) -> Vec<Panel> {
     let mut boxes = keys(view, world, settings);
-    let node = if settings.way.calls_provider() { settings.provider() } else { settings.store() };
+    let node = if settings.strategy.calls_provider() { settings.provider() } else { settings.store() };
     let mut sections: Vec<Section> = boxes.iter().map(key_table).collect();
     sections.push(charge_table(view, node));
 
@@ -32,8 +32,8 @@ pub(super) fn panels(view: &View, world: &World, settings: &Settings) -> Vec<Pan
 }
 
 fn key_table(Mailbox { node, letters, .. }: &Mailbox) -> Section {
-    let row = |QueuedMessage { name, state, mood }: &QueuedMessage| {
-        let mark = match mood {
+    let row = |QueuedMessage { name, state, kind }: &QueuedMessage| {
+        let mark = match kind {
             StatusKind::Decided(Outcome::Commit) => Mark::Succeeded,
             StatusKind::Decided(Outcome::Abort) | StatusKind::Idle => Mark::Finished,
             _ => Mark::Pending,
@@ -53,7 +53,7 @@ fn charge_table(view: &View, node: NodeId) -> Section {
 
 fn keys(view: &View, world: &World, settings: &Settings) -> Vec<Mailbox> {
     let mailbox = |node, letters| Mailbox { node, name: Text::new("Keys", "幂等记录"), letters };
-    if settings.way == Strategy::Memory {
+    if settings.strategy == Strategy::Memory {
         let letters = |instance: Option<_>| instance.into_iter().flat_map(Instance::memory).map(payment).collect();
         return view.all().map(|(node, instance)| mailbox(node, letters(instance))).collect();
     }
@@ -78,7 +78,7 @@ fn in_redis(redis: &Redis, now: WallTime) -> Vec<QueuedMessage> {
             // The bare marker of `keys-in=redis`.
             None => (Text::new("paid", "已支付"), StatusKind::Holding),
         };
-        QueuedMessage { name: key.to_string(), state, mood: kind }
+        QueuedMessage { name: key.to_string(), state, kind }
     };
     redis.keys().all().map(letter).collect()
 }
@@ -90,7 +90,7 @@ fn row(row: &Row) -> QueuedMessage {
         Row::Token { customer } => QueuedMessage {
             name: Key::Token { customer }.to_string(),
             state: Text::new("unused", "未使用"),
-            mood: StatusKind::Idle,
+            kind: StatusKind::Idle,
         },
     }
 }
@@ -101,7 +101,7 @@ fn payment(&Payment { key, version, state, .. }: &Payment) -> QueuedMessage {
         State::Released => (Text::new("released", "已释放"), StatusKind::Waiting),
         State::Done(reply) => stored(reply),
     };
-    QueuedMessage { name: key.to_string(), state, mood: kind }
+    QueuedMessage { name: key.to_string(), state, kind }
 }
 
 fn stored(reply: Reply) -> (Text, StatusKind) {
@@ -116,5 +116,5 @@ fn stored(reply: Reply) -> (Text, StatusKind) {
 
 fn charge(Receipt { number, customer, amount }: Receipt) -> QueuedMessage {
     let state = say!("{amount} from customer {customer}", "用户 {customer} 扣款 {amount}");
-    QueuedMessage { name: format!("#{number}"), state, mood: StatusKind::Decided(Outcome::Commit) }
+    QueuedMessage { name: format!("#{number}"), state, kind: StatusKind::Decided(Outcome::Commit) }
 }

@@ -46,7 +46,7 @@ impl Role for Provider {
         turn.send_connected(from, Message::Collected { call, receipt: booking.receipt });
     }
 
-    fn face(&self, disk: &Records<Booking>) -> NodeStatus {
+    fn status(&self, disk: &Records<Booking>) -> NodeStatus {
         tables::status(disk.0.len())
     }
 }

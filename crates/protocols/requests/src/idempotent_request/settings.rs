@@ -8,8 +8,7 @@ use faultline_protocol::prelude::*;
 settings! {
     pub struct Settings {
         /// The strategy.
-        #[doc(alias = "strategy")]
-        way: Strategy = choice("way")
+        strategy: Strategy = choice("way")
             .named("Strategy", "幂等方案")
             .help("How the service detects a duplicate payment request.", "服务如何识别重复的支付请求。"),
         plan: Plan = choice("customer")
@@ -186,7 +185,7 @@ impl Settings {
     }
 
     pub fn uses_redis(&self) -> bool {
-        self.in_redis || self.way.claims_in_redis()
+        self.in_redis || self.strategy.claims_in_redis()
     }
 
     /// The TTL of a response in Redis.
@@ -196,19 +195,19 @@ impl Settings {
 
     /// Whether the database has idempotency records to query.
     pub(super) fn has_records(&self) -> bool {
-        !(self.uses_redis() || self.way == Strategy::Memory || self.way.has_tokens())
+        !(self.uses_redis() || self.strategy == Strategy::Memory || self.strategy.has_tokens())
     }
 
     pub fn conflict(&self) -> Option<Text> {
         if self.is_sandbox
-            && (self.plan != Plan::OneClick || self.on_timeout != OnTimeout::Retry || self.way.has_tokens())
+            && (self.plan != Plan::OneClick || self.on_timeout != OnTimeout::Retry || self.strategy.has_tokens())
         {
             return Some(Text::new(
                 "the sandbox needs customer=one-click, retries on timeout and a strategy without tokens",
                 "沙盒只支持 customer=one-click、超时后重试和不使用 Token 的方案",
             ));
         }
-        if self.in_redis && self.way != Strategy::RowFirst && !self.way.claims_in_redis() {
+        if self.in_redis && self.strategy != Strategy::RowFirst && !self.strategy.claims_in_redis() {
             return Some(Text::new(
                 "keys-in=redis works only with way=redis-claim (the usual design), way=redis-provider or way=row-first",
                 "keys-in=redis 只适用于 way=redis-claim（常见做法）、way=redis-provider 或 way=row-first",

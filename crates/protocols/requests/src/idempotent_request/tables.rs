@@ -89,7 +89,7 @@ impl store::Row for Row {
         if let Row::Payment(payment) = self { payment.version } else { 1 }
     }
 
-    fn face(log: &Log<Row>) -> NodeStatus {
+    fn status(log: &Log<Row>) -> NodeStatus {
         status(charges(log).count())
     }
 
@@ -100,7 +100,10 @@ impl store::Row for Row {
 
 /// The rows before the run: each customer has fetched the form.
 pub fn initial(settings: &Settings) -> Vec<Row> {
-    (1..=settings.customers()).filter(|_| settings.way.has_tokens()).map(|customer| Row::Token { customer }).collect()
+    (1..=settings.customers())
+        .filter(|_| settings.strategy.has_tokens())
+        .map(|customer| Row::Token { customer })
+        .collect()
 }
 
 pub fn charges(log: &Log<Row>) -> impl Iterator<Item = Receipt> {

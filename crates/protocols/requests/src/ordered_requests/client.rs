@@ -92,7 +92,7 @@ impl Client {
 
     fn partition(&self, step: Step) -> Partition {
         // RocketMQ's selector uses Java's `hashCode`, which is the identity for integers.
-        if self.settings.way != Strategy::Partitions {
+        if self.settings.strategy != Strategy::Partitions {
             return step.key % self.partitions;
         }
         let uses_librdkafka = self.settings.mistake == Mistake::TwoPartitioners && step.action == Action::Update;
@@ -101,7 +101,7 @@ impl Client {
     }
 
     fn send_pending(&mut self, turn: &mut Turn<Client>) {
-        let is_idempotent = self.settings.way == Strategy::Partitions && self.settings.idempotent_producer;
+        let is_idempotent = self.settings.strategy == Strategy::Partitions && self.settings.idempotent_producer;
         let mut oldest = SortedMap::new();
         for request in &mut self.open {
             let Request { number, step, partition, sequence, state } = *request;
@@ -200,7 +200,7 @@ impl Role for Client {
         self.send_pending(turn);
     }
 
-    fn intervene(&mut self, key: &str, _arguments: &[u32], turn: &mut Turn<Client>) -> bool {
+    fn on_custom_fault(&mut self, key: &str, _arguments: &[u32], turn: &mut Turn<Client>) -> bool {
         if let (RESEND, Some((_, message))) = (key, &self.last_sent) {
             turn.send(FRONT, message.clone());
             return true;
@@ -211,7 +211,7 @@ impl Role for Client {
             STEP => self.next_single_step(turn.now()),
             _ => None,
         };
-        let is_out_of_epochs = self.settings.way == Strategy::Partitions && self.epoch == u16::MAX;
+        let is_out_of_epochs = self.settings.strategy == Strategy::Partitions && self.epoch == u16::MAX;
         let Some(step) = step.filter(|_| self.settings.is_sandbox && !is_out_of_epochs) else { return false };
 
         if key == STEP {
@@ -223,7 +223,7 @@ impl Role for Client {
         true
     }
 
-    fn face(&self, _disk: &Diskless) -> NodeStatus {
+    fn status(&self, _disk: &Diskless) -> NodeStatus {
         if self.open.is_empty() {
             NodeStatus::new("Idle", "空闲", StatusKind::Idle)
         } else {

@@ -40,7 +40,7 @@ pub(super) fn label(message: &Message, settings: &Settings) -> Option<MessageLab
             unnumbered.label(&named)
         }
         Message::Broker(message) => message.label(&named),
-        Message::Store(store::Message::Ask { call, query }) => {
+        Message::Store(store::Message::Request { call, query }) => {
             let MessageLabel { long, short, .. } = named(&call.step);
             let number = call.step.action.number();
             let first = if let Query::Transact(writes) = query { writes.first().and_then(Write::row) } else { None };
@@ -54,7 +54,7 @@ pub(super) fn label(message: &Message, settings: &Settings) -> Option<MessageLab
             };
             MessageLabel::new(long, short)
         }
-        Message::Store(store::Message::Answer { call, answer: Response::RolledBack(found) }) => {
+        Message::Store(store::Message::Response { call, response: Response::RolledBack(found) }) => {
             let long = match found {
                 Some(Row::Fence { .. }) => Text::new("stale generation", "拒绝：generation 过期"),
                 _ if is_early(call.step, *found) => Text::new("rejected: too early", "拒绝：前一步未到"),
@@ -62,12 +62,12 @@ pub(super) fn label(message: &Message, settings: &Settings) -> Option<MessageLab
             };
             MessageLabel::new(long, Text::new("rejected", "拒绝"))
         }
-        Message::Store(store::Message::Answer { answer, .. }) => answer.label(),
-        Message::Redis(Redis::Ask { command: Command::Set { .. }, .. }) => {
+        Message::Store(store::Message::Response { response, .. }) => response.label(),
+        Message::Redis(Redis::Request { command: Command::Set { .. }, .. }) => {
             MessageLabel::new(Text::same("SET lock NX"), Text::same("SET NX"))
         }
-        Message::Redis(Redis::Ask { .. }) => word("unlock", "解锁"),
-        Message::Redis(Redis::Answer { reply, .. }) => crate::show::redis_reply(reply),
+        Message::Redis(Redis::Request { .. }) => word("unlock", "解锁"),
+        Message::Redis(Redis::Response { reply, .. }) => crate::show::redis_reply(reply),
         // No instance follows the log, and Redis has no replica.
         Message::Store(_) | Message::Redis(_) => return None,
     })

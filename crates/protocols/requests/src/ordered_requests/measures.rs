@@ -22,12 +22,12 @@ impl Counts {
         if let Some(step) = message.accepts() {
             self.accepted.entry(step).or_insert(at);
         }
-        let Message::Store(store::Message::Answer { call, answer }) = message else { return };
-        match answer {
+        let Message::Store(store::Message::Response { call, response }) = message else { return };
+        match response {
             Response::RolledBack(_) => self.refused += 1,
             _ => self.repeated += u64::from(!self.applied.insert(call.step)),
         }
-        if !matches!(answer, Response::RolledBack(found) if is_early(call.step, *found)) {
+        if !matches!(response, Response::RolledBack(found) if is_early(call.step, *found)) {
             self.settled.entry(call.step).or_insert(at);
         }
     }

@@ -65,12 +65,12 @@ impl Definition for OrderedRequests {
     const MODELLED: &'static [Text] = words::MODELLED;
     const NOT_MODELLED: &'static [Text] = words::NOT_MODELLED;
     const TERMS: &'static [Term] = words::TERMS;
-    const INTERVENTIONS: &'static [CustomFault] = words::CUSTOM_FAULTS;
+    const CUSTOM_FAULTS: &'static [CustomFault] = words::CUSTOM_FAULTS;
     const OPERATIONS: &'static [CustomFault] = operations::OPERATIONS;
     const PROPERTIES: &'static [Property] = properties::PROPERTIES;
     const SERVICE_PROPERTIES: &'static [&'static str] = &["others-go-on"];
     const KEY_TIMEOUTS: &'static [&'static str] = &["session"];
-    const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
+    const SCENARIOS: &'static [ScenarioSpec] = scenarios::ENTRIES;
     const SANDBOXES: &'static [Sandbox] = scenarios::SANDBOXES;
     const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
 
@@ -79,7 +79,7 @@ impl Definition for OrderedRequests {
     }
 
     /// Races are harmless under a sequence or version check, and a version check skips steps on purpose.
-    fn is_judged(settings: &Settings, property: &Property) -> bool {
+    fn is_checked(settings: &Settings, property: &Property) -> bool {
         match property.id {
             id if id == property::ONE_AT_A_TIME.id => matches!(settings.guard, Guard::None | Guard::Generation),
             id if id == property::ALL_APPLIED.id => settings.guard != Guard::Version,
@@ -115,7 +115,7 @@ impl Definition for OrderedRequests {
             ));
         }
         nodes.push(node::<Store>("db", Text::new("Database", "数据库"), Position::Store, fsync, &Vec::new()));
-        if settings.way == Strategy::Lock {
+        if settings.strategy == Strategy::Lock {
             let setup = redis::Setup {
                 persistence: Persistence::None,
                 master: None,
@@ -138,7 +138,7 @@ impl Definition for OrderedRequests {
     }
 
     fn depends_on_clocks(settings: &Settings) -> bool {
-        matches!(settings.way, Strategy::Lock | Strategy::LockedQueue)
+        matches!(settings.strategy, Strategy::Lock | Strategy::LockedQueue)
     }
 
     fn narrate(context: &EventContext) -> Option<Text> {
@@ -159,7 +159,7 @@ impl Definition for OrderedRequests {
         if run
             .faults
             .iter()
-            .any(|it| matches!(it, Fault::Intervention { key: operations::BURST | operations::STEP, .. }))
+            .any(|it| matches!(it, Fault::CustomFault { key: operations::BURST | operations::STEP, .. }))
         {
             measures.retain(|measure| measure.id != "throughput");
         }

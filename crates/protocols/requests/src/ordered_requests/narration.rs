@@ -190,7 +190,7 @@ fn at_instance(context: &EventContext, here: &Text) -> Option<Text> {
                 _ => say!("A thread on {here} starts processing {step}", "{here:#}的一个线程开始处理{step:#}"),
             })
         }
-        Message::Redis(Redis::Answer { number, reply }) => {
+        Message::Redis(Redis::Response { number, reply }) => {
             let step = job(before, *number).filter(|job| job.phase == Phase::Locking)?.step.name();
             match reply {
                 Reply::Ok => {
@@ -200,7 +200,7 @@ fn at_instance(context: &EventContext, here: &Text) -> Option<Text> {
                 _ => None,
             }
         }
-        Message::Store(store::Message::Answer { call, answer: Response::RolledBack(found) }) => {
+        Message::Store(store::Message::Response { call, response: Response::RolledBack(found) }) => {
             let step = call.step.name();
             Some(match found {
                 _ if is_early(call.step, *found) => {
@@ -260,7 +260,7 @@ fn work_finished(step: Text, phase: Option<Phase>, here: &Text) -> Text {
 fn at_store(context: &EventContext) -> Option<Text> {
     let before = context.ran::<Store>()?.1;
     let after = context.runs::<Store>()?.1;
-    if let Some(Message::Store(store::Message::Ask { call, .. })) = context.delivered() {
+    if let Some(Message::Store(store::Message::Request { call, .. })) = context.delivered() {
         let step = call.step.name();
         return Some(if context.writes("transaction") {
             say!("The database applies {step}", "数据库执行{step:#}")

@@ -44,7 +44,7 @@ pub fn narrate(context: &EventContext) -> Option<Text> {
         ));
     }
 
-    let StepKind::Strike(_) = context.step().kind else { return None };
+    let StepKind::Inject(_) = context.step().kind else { return None };
     let (before, _) = context.ran::<Client>()?;
     let (client, _) = context.runs::<Client>()?;
     if client.decided == before.decided {

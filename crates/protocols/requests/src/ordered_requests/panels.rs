@@ -68,7 +68,7 @@ fn grouped(steps: Vec<Step>) -> SortedMap<u32, Vec<Step>> {
 }
 
 fn queued_message(step: &Step) -> QueuedMessage {
-    QueuedMessage { name: format!("#{}", step.order), state: step.action.name(), mood: StatusKind::Waiting }
+    QueuedMessage { name: format!("#{}", step.order), state: step.action.name(), kind: StatusKind::Waiting }
 }
 
 fn front(view: &View) -> Vec<Mailbox> {
@@ -91,7 +91,7 @@ fn job(job: &Job) -> QueuedMessage {
         Phase::Suspended | Phase::SetAside => ("awaiting retry", "等待重试", StatusKind::Waiting),
     };
     let action = job.step.action.name();
-    QueuedMessage { state: say!("{action}, {en}", "{}，{zh}", action.zh), mood: kind, ..queued_message(&job.step) }
+    QueuedMessage { state: say!("{action}, {en}", "{}，{zh}", action.zh), kind, ..queued_message(&job.step) }
 }
 
 fn orders(view: &View, node: NodeId) -> Option<Mailbox> {
@@ -101,7 +101,7 @@ fn orders(view: &View, node: NodeId) -> Option<Mailbox> {
             steps.iter().map(|step| step.action.name()).map(|name| (name.en, name.zh)).unzip();
         let state = Text { en: en.join(" → ").into(), zh: zh.join(" → ").into() };
         let outcome = if steps.is_sorted() { Outcome::Commit } else { Outcome::Abort };
-        QueuedMessage { name: format!("#{order}"), state, mood: StatusKind::Decided(outcome) }
+        QueuedMessage { name: format!("#{order}"), state, kind: StatusKind::Decided(outcome) }
     });
     Some(Mailbox { node, name: Text::new("Applied", "执行顺序"), letters: letters.collect() })
 }

@@ -58,7 +58,7 @@ impl Role for Router {
 
     fn start(settings: &Settings, _turn: &mut Turn<Router>) -> Router {
         let provider = |(place, name)| Provider { available: place < settings.instances, ..Provider::new(name, 1) };
-        let algorithm = match settings.way {
+        let algorithm = match settings.strategy {
             Strategy::Hash | Strategy::HashQueue => Algorithm::DubboRing,
             _ => Algorithm::RoundRobin,
         };
@@ -97,7 +97,7 @@ impl Role for Router {
         self.forward(turn);
     }
 
-    fn face(&self, _disk: &Diskless) -> NodeStatus {
+    fn status(&self, _disk: &Diskless) -> NodeStatus {
         match self.held.len() {
             0 => NodeStatus::new("Routing", "转发", StatusKind::Idle),
             _ => NodeStatus::new("Buffering", "暂存中", StatusKind::Waiting),

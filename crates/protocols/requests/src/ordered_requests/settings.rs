@@ -25,8 +25,7 @@ pub fn place(instance: NodeId) -> u8 {
 settings! {
     pub struct Settings {
         /// The strategy.
-        #[doc(alias = "strategy")]
-        way: Strategy = choice("way")
+        strategy: Strategy = choice("way")
             .named("Strategy", "分发方式")
             .help("How steps are dispatched to threads.", "请求如何分发到线程。"),
         guard: Guard = choice("guard")
@@ -231,7 +230,7 @@ impl Settings {
 
     /// None without a broker.
     pub fn ownership(&self) -> Option<Ownership> {
-        match self.way {
+        match self.strategy {
             Strategy::Partitions => Some(Ownership::Generations { session: self.session }),
             Strategy::LockedQueue => Some(Ownership::Locks),
             Strategy::HashQueue | Strategy::Any | Strategy::Hash | Strategy::Lock => None,
@@ -255,10 +254,10 @@ impl Settings {
     }
 
     pub fn conflict(&self) -> Option<Text> {
-        if self.guard == Guard::Generation && self.way != Strategy::Partitions {
+        if self.guard == Guard::Generation && self.strategy != Strategy::Partitions {
             return Some(Text::new("guard=generation needs way=partitions", "guard=generation 需要 way=partitions"));
         }
-        if self.drains && matches!(self.way, Strategy::Any | Strategy::Lock) {
+        if self.drains && matches!(self.strategy, Strategy::Any | Strategy::Lock) {
             return Some(Text::new("handover=drained needs a hash ring", "handover=drained 需要一致性哈希"));
         }
         (self.heartbeat >= self.session)
@@ -270,7 +269,7 @@ impl Settings {
         match key {
             "orders" => !self.is_sandbox,
             "partitions" | "prefetch" | "fan-out" => self.ownership().is_some(),
-            "idempotence" | "session" | "heartbeat" => self.way == Strategy::Partitions,
+            "idempotence" | "session" | "heartbeat" => self.strategy == Strategy::Partitions,
             _ => true,
         }
     }

@@ -64,7 +64,7 @@ impl store::Row for Row {
         }
     }
 
-    fn face(log: &Log<Row>) -> NodeStatus {
+    fn status(log: &Log<Row>) -> NodeStatus {
         if log.0.is_empty() {
             NodeStatus::new("Empty", "空", StatusKind::Idle)
         } else {

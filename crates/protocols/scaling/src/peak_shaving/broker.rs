@@ -16,16 +16,14 @@ pub enum QueueRecord {
     #[word("enqueued", "入队", "订单进入队列。")]
     Enqueued {
         /// The request ID.
-        #[doc(alias = "request_id")]
-        ticket: RequestId,
+        request_id: RequestId,
         offset: Offset,
     },
     /// An order leaves the queue, either acknowledged or dropped.
     #[word("removed", "出队", "订单已确认，或被丢弃。")]
     Removed {
         /// The request ID.
-        #[doc(alias = "request_id")]
-        ticket: RequestId,
+        request_id: RequestId,
         offset: Offset,
     },
 }
@@ -48,8 +46,8 @@ impl Durable for QueueLog {
 
     fn apply(&mut self, record: &QueueRecord) {
         match *record {
-            QueueRecord::Enqueued { ticket, offset } => {
-                self.orders.insert(offset, ticket);
+            QueueRecord::Enqueued { request_id, offset } => {
+                self.orders.insert(offset, request_id);
                 self.end = offset + 1;
             }
             QueueRecord::Removed { offset, .. } => _ = self.orders.remove(&offset),
@@ -61,8 +59,7 @@ impl Durable for QueueLog {
 #[derive(Clone, Copy, Serialize)]
 pub struct Queued {
     /// The request ID.
-    #[doc(alias = "request_id")]
-    pub ticket: RequestId,
+    pub request_id: RequestId,
     offset: Offset,
     since: LocalTime,
     deliveries: u8,
@@ -93,31 +90,32 @@ impl Broker {
         self.waiting.front().map(|order| now.since(order.since))
     }
 
-    fn publish(&mut self, ticket: RequestId, turn: &mut Turn<Self>) {
+    fn publish(&mut self, request_id: RequestId, turn: &mut Turn<Self>) {
         let mut dropped = self.drop_late(turn);
         if self.settings.queue_capacity().is_some_and(|capacity| self.backlog() >= capacity as usize) {
             let oldest = if self.settings.policy == Policy::DropOldest { self.waiting.pop_front() } else { None };
-            let Some(oldest) = oldest else { return turn.send(GATE, Message::Rejected(ticket)) };
+            let Some(oldest) = oldest else { return turn.send(GATE, Message::Rejected(request_id)) };
             dropped.push(oldest);
         }
         let offset = self.end;
         self.end += 1;
-        self.waiting.push_back(Queued { ticket, offset, since: turn.now(), deliveries: 0 });
+        self.waiting.push_back(Queued { request_id, offset, since: turn.now(), deliveries: 0 });
         self.backlog_max = self.backlog_max.max(self.backlog() as u32);
-        turn.write(QueueRecord::Enqueued { ticket, offset });
+        turn.write(QueueRecord::Enqueued { request_id, offset });
         self.dispatch(turn);
         sync_and_reject(&dropped, turn);
-        turn.send(GATE, Message::Queued(ticket));
+        turn.send(GATE, Message::Queued(request_id));
     }
 
     /// The removal is not fsynced: losing it only causes a redelivery.
     fn on_ack(&mut self, request_id: RequestId, offset: Offset, turn: &mut Turn<Self>) {
         // After a power loss an offset that was not durable is reused, so it doesn't identify an order by itself.
-        let is_acked = |order: &Option<Queued>| order.is_some_and(|it| (it.ticket, it.offset) == (request_id, offset));
+        let is_acked =
+            |order: &Option<Queued>| order.is_some_and(|it| (it.request_id, it.offset) == (request_id, offset));
         let Some(slot) = self.handed_out.iter().position(is_acked) else { return };
         self.handed_out[slot] = None;
         turn.cancel(redeliver(slot));
-        turn.write(QueueRecord::Removed { ticket: request_id, offset });
+        turn.write(QueueRecord::Removed { request_id, offset });
         let dropped = self.drop_late(turn);
         self.dispatch(turn);
         if !dropped.is_empty() {
@@ -147,7 +145,10 @@ impl Broker {
 
     fn deliver(&mut self, slot: usize, turn: &mut Turn<Self>) {
         let Some(Some(order)) = self.handed_out.get_mut(slot) else { return };
-        turn.send(self.settings.database(), Message::Order { ticket: order.ticket, offset: Some(order.offset) });
+        turn.send(
+            self.settings.database(),
+            Message::Order { request_id: order.request_id, offset: Some(order.offset) },
+        );
         if order.deliveries + 1 < DELIVERIES_MAX {
             turn.set(redeliver(slot), self.settings.redelivery().times(1 << order.deliveries));
             order.deliveries += 1;
@@ -161,12 +162,12 @@ fn redeliver(slot: usize) -> Timer {
 
 /// Fsyncs the log before rejecting dropped orders, so that a restart can't deliver an order that was rejected.
 fn sync_and_reject(dropped: &[Queued], turn: &mut Turn<Broker>) {
-    for &Queued { ticket, offset, .. } in dropped {
-        turn.write(QueueRecord::Removed { ticket, offset });
+    for &Queued { request_id, offset, .. } in dropped {
+        turn.write(QueueRecord::Removed { request_id, offset });
     }
     turn.fsync();
     for order in dropped {
-        turn.send(GATE, Message::Rejected(order.ticket));
+        turn.send(GATE, Message::Rejected(order.request_id));
     }
 }
 
@@ -179,7 +180,8 @@ impl Role for Broker {
     fn start(settings: &Settings, turn: &mut Turn<Self>) -> Self {
         let log = turn.disk();
         let since = turn.now();
-        let waiting = log.orders.iter().map(|(&offset, &ticket)| Queued { ticket, offset, since, deliveries: 0 });
+        let waiting =
+            log.orders.iter().map(|(&offset, &request_id)| Queued { request_id, offset, since, deliveries: 0 });
         let handed_out = vec![None; settings.workers as usize];
         let mut broker = Broker {
             settings: *settings,
@@ -194,8 +196,8 @@ impl Role for Broker {
 
     fn receive(&mut self, _from: NodeId, message: &Message, turn: &mut Turn<Self>) {
         match *message {
-            Message::Publish(ticket) => self.publish(ticket, turn),
-            Message::Ack { ticket, offset } => self.on_ack(ticket, offset, turn),
+            Message::Publish(request_id) => self.publish(request_id, turn),
+            Message::Ack { request_id, offset } => self.on_ack(request_id, offset, turn),
             Message::Subscribe => (0..self.handed_out.len()).for_each(|slot| self.deliver(slot, turn)),
             _ => {}
         }
@@ -207,7 +209,7 @@ impl Role for Broker {
         }
     }
 
-    fn face(&self, _disk: &QueueLog) -> NodeStatus {
+    fn status(&self, _disk: &QueueLog) -> NodeStatus {
         if self.backlog() == 0 {
             NodeStatus::new("Empty", "队列为空", StatusKind::Idle)
         } else {

@@ -120,13 +120,13 @@ impl Role for Buyers {
     }
 
     fn receive(&mut self, _from: NodeId, message: &Message, turn: &mut Turn<Self>) {
-        let Message::Answer { ticket, reply } = *message else { return };
-        let has_queue = self.settings.way != Strategy::Direct;
-        if self.waiting.get(&ticket.buyer).is_some_and(|attempt| reply.ends_wait(ticket, *attempt, has_queue)) {
-            self.waiting.remove(&ticket.buyer);
+        let Message::Response { request_id, reply } = *message else { return };
+        let has_queue = self.settings.strategy != Strategy::Direct;
+        if self.waiting.get(&request_id.buyer).is_some_and(|attempt| reply.ends_wait(request_id, *attempt, has_queue)) {
+            self.waiting.remove(&request_id.buyer);
             if reply == Reply::Bought {
                 self.outcomes.bought += 1;
-                self.outcomes.is_timing_out &= ticket.attempt > 0;
+                self.outcomes.is_timing_out &= request_id.attempt > 0;
             } else {
                 self.outcomes.rejected += 1;
             }
@@ -147,7 +147,7 @@ impl Role for Buyers {
         self.arm_timer(turn);
     }
 
-    fn intervene(&mut self, key: &str, _arguments: &[u32], turn: &mut Turn<Self>) -> bool {
+    fn on_custom_fault(&mut self, key: &str, _arguments: &[u32], turn: &mut Turn<Self>) -> bool {
         let count = match key {
             _ if !self.settings.is_sandbox || self.last_buyer < self.sale_ends => return false,
             BUY => 1,
@@ -168,10 +168,10 @@ impl Role for Buyers {
         true
     }
 
-    fn face(&self, _disk: &Diskless) -> NodeStatus {
+    fn status(&self, _disk: &Diskless) -> NodeStatus {
         match self.waiting.len() {
             0 => NodeStatus::new("Idle", "空闲", StatusKind::Idle),
-            count => NodeStatus { word: say!("{count} waiting", "{count} 人等待"), mood: StatusKind::Waiting },
+            count => NodeStatus { word: say!("{count} waiting", "{count} 人等待"), kind: StatusKind::Waiting },
         }
     }
 }

@@ -55,7 +55,7 @@ fn primary(view: &View) -> Option<NodeId> {
 fn settled_stock(view: &View, world: &World, settings: &Settings) -> Option<i64> {
     let (database, disk) = view.node::<OrderDatabase>(settings.database())?;
     let is_paused =
-        |node: NodeId| world.status(node) != Status::Running && world.nodes()[node.index()].face().is_some();
+        |node: NodeId| world.status(node) != Status::Running && world.nodes()[node.index()].status().is_some();
     let is_settled = view.node::<Broker>(settings.broker())?.0?.backlog() == 0
         && database?.jobs().next().is_none()
         && !disk.rows.is_empty()
@@ -152,43 +152,43 @@ fn database_card(database: Option<&OrderDatabase>, disk: &Tables, settings: &Set
     if settings.hold > Span::ZERO {
         card = card.optional(Text::new("lock queue", "等行锁"), number(for_lock));
     }
-    if settings.way == Strategy::Direct && settings.buyers > settings.workers {
+    if settings.strategy == Strategy::Direct && settings.buyers > settings.workers {
         card = card.optional(Text::new("queued", "排队"), number(for_worker));
     }
     card.field(Text::new("paid", "已支付"), literal(disk.paid)).band(regime).alert(alert)
 }
 
 pub(super) fn label(message: &Message, settings: &Settings) -> MessageLabel {
-    let (ticket, en, zh) = match *message {
-        Message::Buy(ticket @ RequestId { attempt: 0, .. }) => (ticket, "buy", "抢购"),
-        Message::Buy(ticket) => (ticket, "retry", "重试"),
-        Message::Answer { ticket, reply } => match reply {
-            Reply::Accepted => (ticket, "accepted", "排队中"),
-            Reply::Repeated => (ticket, "duplicate", "重复请求"),
-            Reply::Bought => (ticket, "bought", "抢购成功"),
-            Reply::SoldOut => (ticket, "sold out", "已售罄"),
-            Reply::Failed => (ticket, "failed", "抢购失败"),
-            Reply::Busy => (ticket, "busy", "系统繁忙"),
-            Reply::Closed => (ticket, "closed", "订单关闭"),
+    let (request_id, en, zh) = match *message {
+        Message::Buy(request_id @ RequestId { attempt: 0, .. }) => (request_id, "buy", "抢购"),
+        Message::Buy(request_id) => (request_id, "retry", "重试"),
+        Message::Response { request_id, reply } => match reply {
+            Reply::Accepted => (request_id, "accepted", "排队中"),
+            Reply::Repeated => (request_id, "duplicate", "重复请求"),
+            Reply::Bought => (request_id, "bought", "抢购成功"),
+            Reply::SoldOut => (request_id, "sold out", "已售罄"),
+            Reply::Failed => (request_id, "failed", "抢购失败"),
+            Reply::Busy => (request_id, "busy", "系统繁忙"),
+            Reply::Closed => (request_id, "closed", "订单关闭"),
         },
-        Message::Take(ticket) => (ticket, "reserve", "预扣"),
-        Message::Get(ticket) => (ticket, "GET stock", "GET stock"),
-        Message::Decrement(ticket) => (ticket, "DECR stock", "DECR stock"),
-        Message::SomeLeft(ticket) => (ticket, "in stock", "有库存"),
-        Message::NoneLeft(ticket) => (ticket, "out of stock", "无库存"),
-        Message::Taken(ticket) => (ticket, "reserved", "预扣成功"),
-        Message::Marked(ticket) => (ticket, "duplicate", "重复请求"),
-        Message::PutBack(ticket) => (ticket, "release", "回补"),
-        Message::Publish(ticket) => (ticket, "publish", "投递"),
-        Message::Queued(ticket) => (ticket, "queued", "已入队"),
-        Message::Rejected(ticket) => (ticket, "rejected", "入队被拒"),
-        Message::Order { ticket, .. } => (ticket, "order", "下单"),
-        Message::Ack { ticket, .. } => (ticket, "ack", "ack"),
-        Message::Decided { ticket, decision, .. } => match decision {
-            Decision::Ordered => (ticket, "committed", "下单成功"),
-            Decision::Duplicate => (ticket, "duplicate", "订单已存在"),
-            Decision::NoStock => (ticket, "no stock", "库存不足"),
-            Decision::Expired => (ticket, "expired", "订单过期"),
+        Message::Take(request_id) => (request_id, "reserve", "预扣"),
+        Message::Get(request_id) => (request_id, "GET stock", "GET stock"),
+        Message::Decrement(request_id) => (request_id, "DECR stock", "DECR stock"),
+        Message::SomeLeft(request_id) => (request_id, "in stock", "有库存"),
+        Message::NoneLeft(request_id) => (request_id, "out of stock", "无库存"),
+        Message::Taken(request_id) => (request_id, "reserved", "预扣成功"),
+        Message::Marked(request_id) => (request_id, "duplicate", "重复请求"),
+        Message::PutBack(request_id) => (request_id, "release", "回补"),
+        Message::Publish(request_id) => (request_id, "publish", "投递"),
+        Message::Queued(request_id) => (request_id, "queued", "已入队"),
+        Message::Rejected(request_id) => (request_id, "rejected", "入队被拒"),
+        Message::Order { request_id, .. } => (request_id, "order", "下单"),
+        Message::Ack { request_id, .. } => (request_id, "ack", "ack"),
+        Message::Decided { request_id, decision, .. } => match decision {
+            Decision::Ordered => (request_id, "committed", "下单成功"),
+            Decision::Duplicate => (request_id, "duplicate", "订单已存在"),
+            Decision::NoStock => (request_id, "no stock", "库存不足"),
+            Decision::Expired => (request_id, "expired", "订单过期"),
         },
         Message::Reset { left, .. } => {
             return MessageLabel::new(literal(format!("SET stock {left}")), Text::same("SET stock"));
@@ -201,7 +201,7 @@ pub(super) fn label(message: &Message, settings: &Settings) -> MessageLabel {
         Message::Subscribe => return MessageLabel::of(Text::new("subscribe", "重新订阅")),
     };
     let short = Text::new(en, zh);
-    let buyer = ticket.buyer;
+    let buyer = request_id.buyer;
     if settings.buyers == 1 {
         return MessageLabel::of(short);
     }

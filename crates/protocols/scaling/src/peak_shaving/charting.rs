@@ -18,7 +18,7 @@ const LONGEST_WAIT: &str = "longest-wait";
 pub(super) fn charting(reading: &Reading) -> Box<dyn Charting> {
     let settings = Settings::of(reading.values);
     let period = Span::micros(ARRIVALS_IN_PERIOD * 1_000_000 / u64::from(settings.rate)).max(settings.service.times(2));
-    let mut sale = Sale::new(settings.stock, settings.way != Strategy::Direct, period);
+    let mut sale = Sale::new(settings.stock, settings.strategy != Strategy::Direct, period);
     if reading.faults.is_empty() && !settings.is_sandbox {
         sale.formulas = closed_forms::figures(&settings);
     }
@@ -28,7 +28,7 @@ pub(super) fn charting(reading: &Reading) -> Box<dyn Charting> {
 pub(super) fn measures(run: &Finished) -> Vec<Measure> {
     let Finished { trace, topology, .. } = *run;
     let stock = trace.locals.iter().find_map(|local| match local.payload.get()? {
-        Transaction::Stocked { pieces, .. } => Some(*pieces),
+        Transaction::Stocked { units, .. } => Some(*units),
         _ => None,
     });
     let mut sale = Sale::new(stock.unwrap_or(0), topology.named("mq").is_some(), Span::seconds(1));
@@ -225,9 +225,11 @@ impl Charting for Sale {
         }
         let Some((from, message)) = seen.message.and_then(|it| Some((it.from, it.payload.get()?))) else { return };
         match (seen.kind, message) {
-            (StepKind::Deliver(_), &Message::Answer { ticket, reply }) => self.on_response(ticket, reply, at),
-            (StepKind::Deliver(_), &(Message::Publish(ticket) | Message::Order { ticket, .. })) if from == GATE => {
-                self.enters_backlog(ticket, at);
+            (StepKind::Deliver(_), &Message::Response { request_id, reply }) => self.on_response(request_id, reply, at),
+            (StepKind::Deliver(_), &(Message::Publish(request_id) | Message::Order { request_id, .. }))
+                if from == GATE =>
+            {
+                self.enters_backlog(request_id, at);
             }
             // A sandbox's buyers arrive without a timer.
             (StepKind::Send(_), &Message::Buy(RequestId { buyer, attempt: 0, click: 0 }))
@@ -235,10 +237,10 @@ impl Charting for Sale {
             {
                 self.on_timer(Timer::Arrival(buyer), at);
             }
-            (StepKind::Send(_), &Message::Rejected(ticket)) => self.leaves_backlog(ticket, at),
-            (StepKind::Send(_), &Message::Decided { ticket, decision, sold }) => {
+            (StepKind::Send(_), &Message::Rejected(request_id)) => self.leaves_backlog(request_id, at),
+            (StepKind::Send(_), &Message::Decided { request_id, decision, sold }) => {
                 self.sold.set(at, sold.into());
-                self.on_decision(ticket, decision, at);
+                self.on_decision(request_id, decision, at);
             }
             _ => {}
         }

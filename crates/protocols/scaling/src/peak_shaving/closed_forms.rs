@@ -42,10 +42,10 @@ pub fn figures(settings: &Settings) -> Vec<Figure> {
     let refused =
         |count| figure("refused-formula", "Rejected (predicted)", "拒绝数（理论值）", Unit::Count, Some(count));
     let is_plain = settings.policy == Policy::OldestFirst && settings.mistake == Mistake::None && settings.clicks == 1;
-    if !is_plain || settings.way == Strategy::InAdvance || settings.hold > Span::ZERO {
+    if !is_plain || settings.strategy == Strategy::InAdvance || settings.hold > Span::ZERO {
         return Vec::new();
     }
-    if (settings.way, settings.chance, settings.workers, settings.retries)
+    if (settings.strategy, settings.chance, settings.workers, settings.retries)
         == (Strategy::BoundedQueue, Chance::Both, 1, 0)
     {
         return vec![refused((blocking_probability(settings) * u128::from(settings.buyers) / ONE) as u64)];

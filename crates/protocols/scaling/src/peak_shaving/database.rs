@@ -18,8 +18,7 @@ pub struct Job {
     /// From 1, since the database started.
     number: u32,
     /// The request ID.
-    #[doc(alias = "request_id")]
-    pub ticket: RequestId,
+    pub request_id: RequestId,
     offset: Option<Offset>,
     pub row: u32,
 }
@@ -51,10 +50,10 @@ impl OrderDatabase {
         self.pool.serving().map(|(_, job)| job).chain(&self.pool.waiting)
     }
 
-    fn order(&mut self, ticket: RequestId, offset: Option<Offset>, turn: &mut Turn<Self>) {
-        let row = one_of(turn.draw("row", &[ticket.buyer.into()]), self.settings.rows.into()) as u32;
+    fn order(&mut self, request_id: RequestId, offset: Option<Offset>, turn: &mut Turn<Self>) {
+        let row = one_of(turn.draw("row", &[request_id.buyer.into()]), self.settings.rows.into()) as u32;
         self.received += 1;
-        let job = Job { number: self.received, ticket, offset, row };
+        let job = Job { number: self.received, request_id, offset, row };
         if let Some(worker) = self.pool.offer(job) {
             self.begin(worker, job, turn);
         }
@@ -65,7 +64,7 @@ impl OrderDatabase {
             self.acknowledge(job, turn);
         }
         self.saw_stock[worker as usize] = self.tables.has_stock(job.row);
-        let RequestId { buyer, attempt, click } = job.ticket;
+        let RequestId { buyer, attempt, click } = job.request_id;
         let draw = turn.draw("work", &[buyer.into(), attempt.into(), click.into()]);
         turn.set(Timer::Update(job.number, worker), self.settings.work().sample(draw));
     }
@@ -92,13 +91,13 @@ impl OrderDatabase {
     }
 
     /// One local transaction: the unique key check, the conditional stock update and the order insert.
-    fn decide(&mut self, worker: Worker, Job { ticket, row, .. }: Job, turn: &mut Turn<Self>) -> Decision {
+    fn decide(&mut self, worker: Worker, Job { request_id, row, .. }: Job, turn: &mut Turn<Self>) -> Decision {
         if self.settings.mistake != Mistake::NoUniqueKey
-            && let Some((_, order)) = self.tables.orders_of(ticket.buyer).next()
+            && let Some((_, order)) = self.tables.orders_of(request_id.buyer).next()
         {
             return if order.is_closed { Decision::Expired } else { Decision::Duplicate };
         }
-        if self.tables.has_refused(ticket.buyer) {
+        if self.tables.has_refused(request_id.buyer) {
             return Decision::NoStock;
         }
         let has_stock = match self.settings.update {
@@ -107,7 +106,7 @@ impl OrderDatabase {
             Update::Unchecked => true,
         };
         self.write(
-            if has_stock { Transaction::Sale { ticket, row } } else { Transaction::Refusal(ticket.buyer) },
+            if has_stock { Transaction::Sale { request_id, row } } else { Transaction::Refusal(request_id.buyer) },
             turn,
         );
         if has_stock { Decision::Ordered } else { Decision::NoStock }
@@ -121,7 +120,7 @@ impl OrderDatabase {
         }
         // Needed for a duplicate too: the original commit may not be durable yet.
         turn.fsync();
-        self.respond(job.ticket, decision, turn);
+        self.respond(job.request_id, decision, turn);
         if self.settings.mistake != Mistake::AckFirst {
             self.acknowledge(job, turn);
         }
@@ -129,17 +128,19 @@ impl OrderDatabase {
 
     /// Responds to the gateway, and releases the reservation of a request that has no active order.
     fn respond(&self, request_id: RequestId, decision: Decision, turn: &mut Turn<Self>) {
-        turn.send(GATE, Message::Decided { ticket: request_id, decision, sold: self.tables.sold });
-        let keeps_reservation =
-            self.tables.orders_of(request_id.buyer).any(|(_, order)| order.ticket == request_id && !order.is_closed);
-        if self.settings.way == Strategy::InAdvance && !keeps_reservation {
+        turn.send(GATE, Message::Decided { request_id, decision, sold: self.tables.sold });
+        let keeps_reservation = self
+            .tables
+            .orders_of(request_id.buyer)
+            .any(|(_, order)| order.request_id == request_id && !order.is_closed);
+        if self.settings.strategy == Strategy::InAdvance && !keeps_reservation {
             turn.send(self.master, Message::PutBack(request_id));
         }
     }
 
     fn acknowledge(&self, job: Job, turn: &mut Turn<Self>) {
         if let Some(offset) = job.offset {
-            turn.send(self.settings.broker(), Message::Ack { ticket: job.ticket, offset });
+            turn.send(self.settings.broker(), Message::Ack { request_id: job.request_id, offset });
         }
     }
 
@@ -171,7 +172,7 @@ impl OrderDatabase {
         for key @ (buyer, number) in std::mem::take(&mut self.expiring) {
             let Some(order) = self.tables.orders.get(&key) else { continue };
             if !order.is_paid || self.settings.mistake == Mistake::CloseBlindly {
-                closed.push(order.ticket);
+                closed.push(order.request_id);
                 self.write(Transaction::Closure { buyer, number }, turn);
             }
         }
@@ -185,11 +186,11 @@ impl OrderDatabase {
 
     /// Ignores orders in flight, so it is exact only when there are none.
     fn reconcile(&self, turn: &mut Turn<Self>) -> bool {
-        if self.settings.way != Strategy::InAdvance {
+        if self.settings.strategy != Strategy::InAdvance {
             return false;
         }
         let tables = turn.disk();
-        let orders = tables.orders.values().filter(|order| !order.is_closed).map(|order| order.ticket).collect();
+        let orders = tables.orders.values().filter(|order| !order.is_closed).map(|order| order.request_id).collect();
         turn.send(self.master, Message::Reset { left: tables.left(), orders });
         true
     }
@@ -212,11 +213,11 @@ impl Role for OrderDatabase {
             expiring: Vec::new(),
             master: FIRST_MASTER,
         };
-        if settings.way != Strategy::Direct && turn.now() > LocalTime::default() {
+        if settings.strategy != Strategy::Direct && turn.now() > LocalTime::default() {
             turn.send(settings.broker(), Message::Subscribe);
         }
         if database.tables.rows.is_empty() {
-            database.write(Transaction::Stocked { pieces: settings.stock, rows: settings.rows }, turn);
+            database.write(Transaction::Stocked { units: settings.stock, rows: settings.rows }, turn);
             turn.fsync();
         }
         database
@@ -224,7 +225,7 @@ impl Role for OrderDatabase {
 
     fn receive(&mut self, from: NodeId, message: &Message, turn: &mut Turn<Self>) {
         match *message {
-            Message::Order { ticket, offset } => self.order(ticket, offset, turn),
+            Message::Order { request_id, offset } => self.order(request_id, offset, turn),
             Message::NewMaster => self.master = from,
             _ => {}
         }
@@ -239,7 +240,7 @@ impl Role for OrderDatabase {
         }
     }
 
-    fn intervene(&mut self, key: &str, arguments: &[u32], turn: &mut Turn<Self>) -> bool {
+    fn on_custom_fault(&mut self, key: &str, arguments: &[u32], turn: &mut Turn<Self>) -> bool {
         match (key, arguments) {
             (PAY, [buyer]) => self.pay(*buyer, turn),
             (EXPIRE, _) => self.expire(turn),
@@ -248,7 +249,7 @@ impl Role for OrderDatabase {
         }
     }
 
-    fn face(&self, _disk: &Tables) -> NodeStatus {
+    fn status(&self, _disk: &Tables) -> NodeStatus {
         if self.jobs().next().is_some() {
             NodeStatus::new("Busy", "处理中", StatusKind::Busy)
         } else {

@@ -14,8 +14,8 @@ pub struct Gate {
 impl Gate {
     fn buy(&self, request_id: RequestId, turn: &mut Turn<Self>) {
         let settings = &self.settings;
-        match settings.way {
-            Strategy::Direct => turn.send(settings.database(), Message::Order { ticket: request_id, offset: None }),
+        match settings.strategy {
+            Strategy::Direct => turn.send(settings.database(), Message::Order { request_id, offset: None }),
             Strategy::Queue | Strategy::BoundedQueue => turn.send(settings.broker(), Message::Publish(request_id)),
             Strategy::InAdvance if settings.mistake == Mistake::TwoCommands => {
                 turn.send(self.master, Message::Get(request_id))
@@ -25,7 +25,7 @@ impl Gate {
     }
 
     fn on_rejected(&self, request_id: RequestId, turn: &mut Turn<Self>) {
-        if self.settings.way == Strategy::InAdvance {
+        if self.settings.strategy == Strategy::InAdvance {
             turn.send(self.master, Message::PutBack(request_id));
         }
         respond(request_id, Reply::Busy, turn);
@@ -34,7 +34,7 @@ impl Gate {
     fn reply_to(&self, decision: Decision) -> Reply {
         match decision {
             Decision::Ordered | Decision::Duplicate => Reply::Bought,
-            Decision::NoStock if self.settings.way == Strategy::Direct => Reply::SoldOut,
+            Decision::NoStock if self.settings.strategy == Strategy::Direct => Reply::SoldOut,
             Decision::NoStock => Reply::Failed,
             Decision::Expired => Reply::Closed,
         }
@@ -42,7 +42,7 @@ impl Gate {
 }
 
 fn respond(request_id: RequestId, reply: Reply, turn: &mut Turn<Gate>) {
-    turn.send(BUYERS, Message::Answer { ticket: request_id, reply });
+    turn.send(BUYERS, Message::Response { request_id, reply });
 }
 
 impl Role for Gate {
@@ -58,21 +58,21 @@ impl Role for Gate {
     fn receive(&mut self, from: NodeId, message: &Message, turn: &mut Turn<Self>) {
         let confirms_early = self.settings.mistake == Mistake::BoughtAtOnce;
         match *message {
-            Message::Buy(ticket) => self.buy(ticket, turn),
-            Message::SomeLeft(ticket) => turn.send(self.master, Message::Decrement(ticket)),
-            Message::NoneLeft(ticket) => respond(ticket, Reply::SoldOut, turn),
-            Message::Marked(ticket) => respond(ticket, Reply::Repeated, turn),
-            Message::Taken(ticket) => turn.send(self.settings.broker(), Message::Publish(ticket)),
-            Message::Queued(ticket) if confirms_early => respond(ticket, Reply::Bought, turn),
-            Message::Queued(ticket) => respond(ticket, Reply::Accepted, turn),
-            Message::Rejected(ticket) => self.on_rejected(ticket, turn),
-            Message::Decided { ticket, decision, .. } => respond(ticket, self.reply_to(decision), turn),
+            Message::Buy(request_id) => self.buy(request_id, turn),
+            Message::SomeLeft(request_id) => turn.send(self.master, Message::Decrement(request_id)),
+            Message::NoneLeft(request_id) => respond(request_id, Reply::SoldOut, turn),
+            Message::Marked(request_id) => respond(request_id, Reply::Repeated, turn),
+            Message::Taken(request_id) => turn.send(self.settings.broker(), Message::Publish(request_id)),
+            Message::Queued(request_id) if confirms_early => respond(request_id, Reply::Bought, turn),
+            Message::Queued(request_id) => respond(request_id, Reply::Accepted, turn),
+            Message::Rejected(request_id) => self.on_rejected(request_id, turn),
+            Message::Decided { request_id, decision, .. } => respond(request_id, self.reply_to(decision), turn),
             Message::NewMaster => self.master = from,
             _ => {}
         }
     }
 
-    fn face(&self, _disk: &Diskless) -> NodeStatus {
+    fn status(&self, _disk: &Diskless) -> NodeStatus {
         NodeStatus::new("Serving", "服务中", StatusKind::Idle)
     }
 }

@@ -29,11 +29,9 @@ pub enum Message {
     Buy(RequestId),
     /// The response.
     #[named_by(reply)]
-    #[doc(alias = "Response")]
-    Answer {
+    Response {
         /// The request ID.
-        #[doc(alias = "request_id")]
-        ticket: RequestId,
+        request_id: RequestId,
         reply: Reply,
     },
 
@@ -89,16 +87,14 @@ pub enum Message {
     #[request("order", "下单", "为这个请求创建订单。")]
     Order {
         /// The request ID.
-        #[doc(alias = "request_id")]
-        ticket: RequestId,
+        request_id: RequestId,
         offset: Option<Offset>,
     },
     /// The broker may delete this order and deliver the next.
     #[word("ack", "ack", "消费确认：消息队列可以删除该订单，并投递下一条。")]
     Ack {
         /// The request ID.
-        #[doc(alias = "request_id")]
-        ticket: RequestId,
+        request_id: RequestId,
         offset: Offset,
     },
     /// After a restart, the database requests redelivery of its unacknowledged orders.
@@ -108,8 +104,7 @@ pub enum Message {
     #[named_by(decision)]
     Decided {
         /// The request ID.
-        #[doc(alias = "request_id")]
-        ticket: RequestId,
+        request_id: RequestId,
         decision: Decision,
         sold: u32,
     },

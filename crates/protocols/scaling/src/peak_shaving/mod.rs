@@ -68,10 +68,10 @@ impl Definition for PeakShaving {
     const MODELLED: &'static [Text] = words::MODELLED;
     const NOT_MODELLED: &'static [Text] = words::NOT_MODELLED;
     const TERMS: &'static [Term] = words::TERMS;
-    const INTERVENTIONS: &'static [CustomFault] = words::CUSTOM_FAULTS;
+    const CUSTOM_FAULTS: &'static [CustomFault] = words::CUSTOM_FAULTS;
     const PROPERTIES: &'static [Property] = properties::PROPERTIES;
     const SERVICE_PROPERTIES: &'static [&'static str] = &["in-time", "not-overrun", "answered", "last-pieces-found"];
-    const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
+    const SCENARIOS: &'static [ScenarioSpec] = scenarios::ENTRIES;
     const OPERATIONS: &'static [CustomFault] = operations::OPERATIONS;
     const SANDBOXES: &'static [Sandbox] = scenarios::SANDBOXES;
     const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
@@ -80,12 +80,12 @@ impl Definition for PeakShaving {
         settings.conflict()
     }
 
-    fn is_judged(settings: &Settings, property: &Property) -> bool {
+    fn is_checked(settings: &Settings, property: &Property) -> bool {
         let is = |spec: PropertySpec| spec.id == property.id;
         if is(property::COUNTS_AGREE) || is(property::PUT_BACK_ONCE) {
-            settings.way == Strategy::InAdvance
+            settings.strategy == Strategy::InAdvance
         } else if is(property::ANSWERED) || is(property::NOT_LOST) {
-            settings.way != Strategy::Direct
+            settings.strategy != Strategy::Direct
         } else {
             !is(property::LAST_UNITS_FOUND) || settings.rows > 1
         }
@@ -106,7 +106,7 @@ impl Definition for PeakShaving {
         for (number, (name, title)) in (2..).zip(servers).take(settings.redis_servers().into()) {
             nodes.push(node::<Redis>(name, title, Position::Service(number), fsync, settings));
         }
-        if settings.way != Strategy::Direct {
+        if settings.strategy != Strategy::Direct {
             nodes.push(node::<Broker>("mq", title("Queue", "消息队列"), Position::Service(1), fsync, settings));
         }
         nodes.push(node::<OrderDatabase>("db", title("Database", "数据库"), Position::Store, fsync, settings));

@@ -28,7 +28,7 @@ fn first_sent<'a>(context: &'a EventContext) -> Option<&'a Message> {
 fn at_buyers(context: &EventContext) -> Option<Text> {
     let (before, _) = context.ran::<Buyers>()?;
     let (after, _) = context.runs::<Buyers>()?;
-    if let StepKind::Strike(_) = context.step().kind {
+    if let StepKind::Inject(_) = context.step().kind {
         return buyers_arrive(context);
     }
 
@@ -49,7 +49,7 @@ fn at_buyers(context: &EventContext) -> Option<Text> {
         }
         _ => {}
     }
-    let &Message::Answer { ticket: RequestId { buyer, .. }, reply } = context.delivered()? else { return None };
+    let &Message::Response { request_id: RequestId { buyer, .. }, reply } = context.delivered()? else { return None };
     Some(match reply {
         Reply::Closed => say!("Buyer {buyer} is notified that the order is closed", "通知买家 {buyer}：订单已关闭"),
         _ if !before.waits(buyer) => {
@@ -132,7 +132,7 @@ fn at_gateway(context: &EventContext) -> Option<Text> {
                 "网关直接拒绝买家 {buyer}，不访问数据库"
             )
         }
-        (Message::Queued(_), Message::Answer { reply: Reply::Bought, .. }) => say!(
+        (Message::Queued(_), Message::Response { reply: Reply::Bought, .. }) => say!(
             "The gateway reports success to buyer {buyer}, although the order is only queued",
             "订单刚入队，网关就向买家 {buyer} 返回“抢购成功”"
         ),
@@ -247,13 +247,13 @@ fn at_broker(context: &EventContext) -> Option<Text> {
             "The database resubscribes, but the queue has nothing to redeliver",
             "数据库重新订阅，但队列里没有需要重新投递的订单",
         ),
-        (Message::Ack { .. }, Some(Message::Order { ticket: RequestId { buyer, .. }, .. })) => {
+        (Message::Ack { .. }, Some(Message::Order { request_id: RequestId { buyer, .. }, .. })) => {
             say!(
                 "The queue delivers buyer {buyer}'s order next (backlog: {backlog})",
                 "队列投递买家 {buyer} 的订单，积压 {backlog} 单"
             )
         }
-        (Message::Ack { ticket: RequestId { buyer, .. }, .. }, _) if context.writes("removed") => {
+        (Message::Ack { request_id: RequestId { buyer, .. }, .. }, _) if context.writes("removed") => {
             say!(
                 "The queue receives the ack and deletes buyer {buyer}'s order",
                 "队列收到 ack，删除买家 {buyer} 的订单"
@@ -268,7 +268,7 @@ fn at_database(context: &EventContext) -> Option<Text> {
     let left = database.tables.left();
     match (context.step().kind, first_sent(context)) {
         (StepKind::Start, _) => Some(say!("The database starts with a stock of {left}", "数据库启动，库存是 {left}")),
-        (StepKind::Durable(_), Some(&Message::Decided { ticket: RequestId { buyer, .. }, decision, .. })) => {
+        (StepKind::Durable(_), Some(&Message::Decided { request_id: RequestId { buyer, .. }, decision, .. })) => {
             let left = disk.left();
             Some(match decision {
                 Decision::Ordered => {
@@ -308,10 +308,10 @@ fn at_database(context: &EventContext) -> Option<Text> {
 }
 
 fn order_arrives(context: &EventContext, database: &OrderDatabase) -> Option<Text> {
-    let &Message::Order { ticket, .. } = context.delivered()? else { return None };
-    let buyer = ticket.buyer;
+    let &Message::Order { request_id, .. } = context.delivered()? else { return None };
+    let buyer = request_id.buyer;
     let waiting = database.pool.waiting.len();
-    let row = database.jobs().find(|job| job.ticket == ticket)?.row;
+    let row = database.jobs().find(|job| job.request_id == request_id)?.row;
     let left = database.tables.rows.get(row as usize)?;
     Some(if waiting > 0 {
         say!(
@@ -343,7 +343,7 @@ fn fired_at_database(context: &EventContext, database: &OrderDatabase) -> Option
         _ => return Some(Text::new("The expiry job finds nothing to close", "关单任务没有可关闭的订单")),
     };
     let job = before.job(worker)?;
-    let buyer = job.ticket.buyer;
+    let buyer = job.request_id.buyer;
     let lock = database.locks.get(job.row as usize)?;
     let left = database.tables.rows.get(job.row as usize)?;
     Some(if lock.waiting.contains(&worker) {

@@ -30,12 +30,12 @@ pub(super) fn panels(world: &World, settings: &Settings) -> Vec<Panel> {
     let waiting = |request_id| queued_message(request_id, WAITING);
     let mut boxes = Vec::new();
     if let Some((Some(broker), _)) = look::<Broker>(at(settings.broker())) {
-        let handed_out = broker.handed_out.iter().flatten().map(|order| in_progress(order.ticket));
-        let letters = handed_out.chain(broker.waiting.iter().map(|order| waiting(order.ticket)));
+        let handed_out = broker.handed_out.iter().flatten().map(|order| in_progress(order.request_id));
+        let letters = handed_out.chain(broker.waiting.iter().map(|order| waiting(order.request_id)));
         boxes.push(mailbox(settings.broker(), Text::new("Queue", "队列"), letters, broker.backlog()));
     } else if let Some(OrderDatabase { pool, .. }) = running {
-        let serving = pool.serving().map(|(_, job)| in_progress(job.ticket));
-        let letters = serving.chain(pool.waiting.iter().map(|job| waiting(job.ticket)));
+        let serving = pool.serving().map(|(_, job)| in_progress(job.request_id));
+        let letters = serving.chain(pool.waiting.iter().map(|job| waiting(job.request_id)));
         let count = pool.serving().count() + pool.waiting.len();
         boxes.push(mailbox(settings.database(), Text::new("Requests", "请求"), letters, count));
     }
@@ -59,15 +59,15 @@ fn contents(world: &World, database: Option<&OrderDatabase>, settings: &Settings
         sections.push(Section::fields(node, 1));
     }
     if let Some((broker, _)) = look::<Broker>(&*world.nodes()[settings.broker().index()]) {
-        let waiting: Vec<u32> = broker.iter().flat_map(|it| &it.waiting).map(|order| order.ticket.buyer).collect();
+        let waiting: Vec<u32> = broker.iter().flat_map(|it| &it.waiting).map(|order| order.request_id.buyer).collect();
         sections.push(Section::requests(settings.broker(), &[], &waiting));
     }
 
     let mut serving = Vec::new();
     let mut waiting = Vec::new();
     if let Some(OrderDatabase { pool, .. }) = database {
-        serving.extend(pool.serving().map(|(_, job)| job.ticket.buyer));
-        waiting.extend(pool.waiting.iter().map(|job| job.ticket.buyer));
+        serving.extend(pool.serving().map(|(_, job)| job.request_id.buyer));
+        waiting.extend(pool.waiting.iter().map(|job| job.request_id.buyer));
     }
     sections.push(Section::requests(settings.database(), &serving, &waiting));
     Panel::Contents(sections)
@@ -78,7 +78,7 @@ fn row(key: String, initially: i64, committed: i64) -> Row {
 }
 
 fn stock(running: Option<&OrderDatabase>, disk: &Tables, settings: &Settings) -> Vec<Row> {
-    let buyer = |worker: &Worker| Some(running?.job(*worker)?.ticket.subject());
+    let buyer = |worker: &Worker| Some(running?.job(*worker)?.request_id.subject());
     let of = |number: u32| {
         let key = if settings.rows == 1 { "stock".to_owned() } else { format!("stock {}", number + 1) };
         let initially = share(settings.stock, settings.rows, number);
@@ -95,8 +95,8 @@ fn stock(running: Option<&OrderDatabase>, disk: &Tables, settings: &Settings) ->
 const RUNNING: NodeStatus = NodeStatus::new("running", "处理中", StatusKind::Busy);
 const WAITING: NodeStatus = NodeStatus::new("waiting", "排队中", StatusKind::Waiting);
 
-fn queued_message(RequestId { buyer, .. }: RequestId, NodeStatus { word, mood: kind }: NodeStatus) -> QueuedMessage {
-    QueuedMessage { name: format!("#{buyer}"), state: word, mood: kind }
+fn queued_message(RequestId { buyer, .. }: RequestId, NodeStatus { word, kind }: NodeStatus) -> QueuedMessage {
+    QueuedMessage { name: format!("#{buyer}"), state: word, kind }
 }
 
 fn order(order: &Order) -> QueuedMessage {
@@ -106,7 +106,7 @@ fn order(order: &Order) -> QueuedMessage {
         (false, true) => NodeStatus::new("closed", "已关闭", StatusKind::Decided(Outcome::Abort)),
         (true, true) => NodeStatus::new("paid but closed", "已支付，却被关闭", StatusKind::Decided(Outcome::Abort)),
     };
-    queued_message(order.ticket, state)
+    queued_message(order.request_id, state)
 }
 
 fn mailbox(node: NodeId, name: Text, letters: impl Iterator<Item = QueuedMessage>, count: usize) -> Mailbox {
@@ -115,7 +115,7 @@ fn mailbox(node: NodeId, name: Text, letters: impl Iterator<Item = QueuedMessage
         letters.push(QueuedMessage {
             name: "…".to_owned(),
             state: say!("{more} more", "还有 {more} 单"),
-            mood: StatusKind::Idle,
+            kind: StatusKind::Idle,
         });
     }
     Mailbox { node, name, letters }

@@ -100,7 +100,7 @@ fn database<'a>(view: &View<'a>) -> Option<(Option<&'a OrderDatabase>, &'a Table
 
 /// The database's durable state, if this step may have changed it.
 fn committed<'a>(view: &View<'a>) -> Option<&'a Tables> {
-    let may_have = matches!(view.step.kind, StepKind::Durable(_) | StepKind::Strike(_));
+    let may_have = matches!(view.step.kind, StepKind::Durable(_) | StepKind::Inject(_));
     may_have.then(|| view.node::<OrderDatabase>(view.step.node)).flatten().map(|(_, disk)| disk)
 }
 
@@ -135,14 +135,15 @@ fn one_each(orders_seen: &mut u32, view: &View) -> MonitorOutput {
 /// Tracks the requests that were confirmed without an order, and those that the queue has dropped.
 fn bought_is_true((confirmed, dropped): &mut (BTreeSet<RequestId>, BTreeSet<RequestId>), view: &View) -> MonitorOutput {
     match sent(view) {
-        Some(Message::Answer { ticket, reply: Reply::Bought }) => _ = confirmed.insert(*ticket),
-        Some(Message::Rejected(ticket)) => _ = dropped.insert(*ticket),
+        Some(Message::Response { request_id, reply: Reply::Bought }) => _ = confirmed.insert(*request_id),
+        Some(Message::Rejected(request_id)) => _ = dropped.insert(*request_id),
         _ if committed(view).is_some() => {}
         _ => return MonitorOutput::Unchanged,
     }
     let Some((_, disk)) = database(view) else { return MonitorOutput::Unchanged };
-    confirmed.retain(|ticket| !disk.has_order(ticket.buyer));
-    let falsely_confirmed = confirmed.iter().find(|ticket| disk.has_refused(ticket.buyer) || dropped.contains(ticket));
+    confirmed.retain(|request_id| !disk.has_order(request_id.buyer));
+    let falsely_confirmed =
+        confirmed.iter().find(|request_id| disk.has_refused(request_id.buyer) || dropped.contains(request_id));
     broken_by(falsely_confirmed.map(|RequestId { buyer, .. }| {
         say!(
             "buyer {buyer} gets a confirmation, but the order is rejected",
@@ -165,15 +166,15 @@ fn in_time(_: &mut (), view: &View) -> MonitorOutput {
 fn not_overrun(_: &mut (), view: &View) -> MonitorOutput {
     let running = view.node::<OrderDatabase>(view.step.node).and_then(|(database, _)| database);
     broken_by(running.and_then(|database| database.pool.waiting.front()).map(|job| {
-        let buyer = job.ticket.buyer;
+        let buyer = job.request_id.buyer;
         say!("buyer {buyer}'s order arrives while all workers are busy", "买家 {buyer} 的请求到达时，已没有空闲线程")
     }))
 }
 
 /// Tracks the buyers whose orders were acknowledged before their result was durable.
 fn not_lost(acked: &mut BTreeSet<u32>, view: &View) -> MonitorOutput {
-    if let Some(Message::Ack { ticket, .. }) = view.delivered().and_then(|message| message.payload.get()) {
-        acked.insert(ticket.buyer);
+    if let Some(Message::Ack { request_id, .. }) = view.delivered().and_then(|message| message.payload.get()) {
+        acked.insert(request_id.buyer);
     }
     if acked.is_empty() {
         return MonitorOutput::Unchanged;
@@ -181,7 +182,7 @@ fn not_lost(acked: &mut BTreeSet<u32>, view: &View) -> MonitorOutput {
     let Some((running, disk)) = database(view) else { return MonitorOutput::Unchanged };
     acked.retain(|buyer| !disk.has_decided(*buyer));
     let is_in_memory = |buyer: u32| {
-        running.is_some_and(|it| it.tables.has_decided(buyer) || it.jobs().any(|job| job.ticket.buyer == buyer))
+        running.is_some_and(|it| it.tables.has_decided(buyer) || it.jobs().any(|job| job.request_id.buyer == buyer))
     };
     broken_by(acked.iter().find(|buyer| !is_in_memory(**buyer)).map(|buyer| {
         say!(
@@ -203,19 +204,19 @@ struct PendingOrders {
 
 fn answered(PendingOrders { open, dropped, decided, outstanding }: &mut PendingOrders, view: &View) -> MonitorOutput {
     match sent(view) {
-        Some(Message::Queued(ticket)) if !dropped.contains(ticket) && !decided.contains(&ticket.buyer) => {
-            open.insert(*ticket);
+        Some(Message::Queued(request_id)) if !dropped.contains(request_id) && !decided.contains(&request_id.buyer) => {
+            open.insert(*request_id);
         }
-        Some(Message::Rejected(ticket)) => {
-            open.remove(ticket);
-            dropped.insert(*ticket);
+        Some(Message::Rejected(request_id)) => {
+            open.remove(request_id);
+            dropped.insert(*request_id);
         }
-        Some(Message::Decided { ticket, .. }) if decided.insert(ticket.buyer) => {
-            open.retain(|other| other.buyer != ticket.buyer);
+        Some(Message::Decided { request_id, .. }) if decided.insert(request_id.buyer) => {
+            open.retain(|other| other.buyer != request_id.buyer);
         }
         _ => {}
     }
-    outstanding.evaluate(open.first().map(|ticket| ticket.buyer), |buyer| {
+    outstanding.evaluate(open.first().map(|request_id| request_id.buyer), |buyer| {
         say!("buyer {buyer}'s order was queued but has no result", "买家 {buyer} 的订单已入队，却没有结果")
     })
 }
@@ -249,7 +250,7 @@ fn put_back_once(_: &mut (), view: &View) -> MonitorOutput {
 fn paid_stays(_: &mut (), view: &View) -> MonitorOutput {
     let closed = committed(view).and_then(|disk| disk.orders.values().find(|order| order.is_paid && order.is_closed));
     broken_by(closed.map(|order| {
-        let buyer = order.ticket.buyer;
+        let buyer = order.request_id.buyer;
         say!("buyer {buyer} has paid, but the order is closed", "买家 {buyer} 已经付款，订单却被关闭")
     }))
 }

@@ -90,7 +90,7 @@ impl Role for Redis {
         }
     }
 
-    fn intervene(&mut self, key: &str, _arguments: &[u32], turn: &mut Turn<Self>) -> bool {
+    fn on_custom_fault(&mut self, key: &str, _arguments: &[u32], turn: &mut Turn<Self>) -> bool {
         if key != FAIL_OVER || self.is_master {
             return false;
         }
@@ -100,7 +100,7 @@ impl Role for Redis {
         true
     }
 
-    fn face(&self, _disk: &Diskless) -> NodeStatus {
+    fn status(&self, _disk: &Diskless) -> NodeStatus {
         if self.is_master {
             NodeStatus::new("Primary", "主库", StatusKind::Holding)
         } else {

@@ -11,8 +11,7 @@ pub const FSYNC: Span = Span::micros(500);
 settings! {
     pub struct Settings {
         /// The strategy.
-        #[doc(alias = "strategy")]
-        way: Strategy = choice("way")
+        strategy: Strategy = choice("way")
             .named("Strategy", "削峰方案")
             .help("How requests reach the database.", "请求以什么方式到达数据库。"),
         stock: u32 = number("stock", 1..=1_000_000, 100)
@@ -174,7 +173,7 @@ pub const REPLICA: NodeId = NodeId(3);
 
 impl Settings {
     pub fn redis_servers(&self) -> u8 {
-        if self.way == Strategy::InAdvance { 1 + u8::from(self.has_replica) } else { 0 }
+        if self.strategy == Strategy::InAdvance { 1 + u8::from(self.has_replica) } else { 0 }
     }
 
     pub fn broker(&self) -> NodeId {
@@ -182,18 +181,18 @@ impl Settings {
     }
 
     pub fn database(&self) -> NodeId {
-        NodeId(self.broker().0 + u8::from(self.way != Strategy::Direct))
+        NodeId(self.broker().0 + u8::from(self.strategy != Strategy::Direct))
     }
 
     /// The queue limit, if the queue is bounded.
     pub fn queue_capacity(&self) -> Option<u32> {
-        matches!(self.way, Strategy::BoundedQueue | Strategy::InAdvance).then_some(self.limit)
+        matches!(self.strategy, Strategy::BoundedQueue | Strategy::InAdvance).then_some(self.limit)
     }
 
     /// The part of the service time after the stock update. Behind a queue, a worker gets its next order only after an
     /// fsync and a round trip. Including these gives every strategy the same capacity.
     fn overhead(&self) -> Span {
-        if self.way == Strategy::Direct { self.hold } else { self.hold + FSYNC + self.latency.times(2) }
+        if self.strategy == Strategy::Direct { self.hold } else { self.hold + FSYNC + self.latency.times(2) }
     }
 
     /// The time from the start of a transaction to its stock update.
@@ -230,8 +229,8 @@ impl Settings {
     pub(super) fn applies(&self, key: &str) -> bool {
         match key {
             "limit" => self.queue_capacity().is_some(),
-            "policy" => self.way != Strategy::Direct,
-            "replica" => self.way == Strategy::InAdvance,
+            "policy" => self.strategy != Strategy::Direct,
+            "replica" => self.strategy == Strategy::InAdvance,
             _ => true,
         }
     }

@@ -14,16 +14,14 @@ pub enum Transaction {
     #[about]
     Stocked {
         /// The number of units.
-        #[doc(alias = "units")]
-        pieces: u32,
+        units: u32,
         rows: u32,
     },
     /// An order is inserted, and the stock is decremented.
     #[commit("sale", "成交", "插入订单，库存减一。")]
     Sale {
         /// The request ID.
-        #[doc(alias = "request_id")]
-        ticket: RequestId,
+        request_id: RequestId,
         row: u32,
     },
     /// The order is rejected, as are any redeliveries of it.
@@ -40,8 +38,7 @@ pub enum Transaction {
 #[derive(Clone, Copy, Debug, Serialize)]
 pub struct Order {
     /// The request ID.
-    #[doc(alias = "request_id")]
-    pub ticket: RequestId,
+    pub request_id: RequestId,
     row: u32,
     pub is_paid: bool,
     pub is_closed: bool,
@@ -115,17 +112,15 @@ impl Durable for Tables {
 
     fn apply(&mut self, transaction: &Transaction) {
         match *transaction {
-            Transaction::Stocked { pieces, rows } => {
-                self.rows = (0..rows).map(|row| share(pieces, rows, row)).collect()
-            }
-            Transaction::Sale { ticket, row } => {
+            Transaction::Stocked { units, rows } => self.rows = (0..rows).map(|row| share(units, rows, row)).collect(),
+            Transaction::Sale { request_id, row } => {
                 if !self.has_stock(row) {
                     self.anomaly.get_or_insert(Anomaly::Oversold);
-                } else if self.has_order(ticket.buyer) {
+                } else if self.has_order(request_id.buyer) {
                     self.anomaly.get_or_insert(Anomaly::DuplicateOrder);
                 }
-                let key = (ticket.buyer, self.orders.len() as u32);
-                self.orders.insert(key, Order { ticket, row, is_paid: false, is_closed: false });
+                let key = (request_id.buyer, self.orders.len() as u32);
+                self.orders.insert(key, Order { request_id, row, is_paid: false, is_closed: false });
                 self.sold += 1;
                 self.add(row, -1);
             }

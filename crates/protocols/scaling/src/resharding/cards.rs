@@ -68,7 +68,7 @@ impl EditedRow {
             key,
             latest: last.map_or(Some(Row::FIRST), |write| write.change.row),
             home: map.home(key),
-            is_being_written: settings.way.writes_twice()
+            is_being_written: settings.strategy.writes_twice()
                 && pending.any(|(_, request)| request.key == key && request.epoch < map.epoch),
             diverged: diverged.map(|(index, _)| *index),
             precedes_cutover: map.precedes_cutover(view),
@@ -145,7 +145,7 @@ fn mover_card(checkpoint: Option<&Checkpoint>, copied_up_to: Key, layout: &Layou
     let percent = (200 * moving + rows) / (2 * rows);
     let stage = checkpoint.and_then(|checkpoint| match (checkpoint.stage, is_new_routing(checkpoint.epoch)) {
         (Stage::Copy, _) => band(BandKind::Waiting, ["copying rows", "copying"], ["复制存量数据", "复制"]),
-        (Stage::Follow | Stage::Stop, _) if layout.settings.way == Strategy::Log => {
+        (Stage::Follow | Stage::Stop, _) if layout.settings.strategy == Strategy::Log => {
             band(BandKind::Waiting, ["catching up on the log", "catch-up"], ["追增量日志", "追日志"])
         }
         (Stage::Compare, _) => band(BandKind::Waiting, ["verifying rows", "verifying"], ["校验数据", "校验"]),
@@ -178,7 +178,7 @@ fn client_card(client: Option<&Client>, node: NodeId, view: &View, layout: &Layo
         .with(Text::new("read", "读到"), checked(found, is_stale))
         .band(blocked.filter(|_| is_blocked))
         .alert(is_stale.then_some(Text::new("Stale read", "读到旧值")));
-    if layout.settings.way == Strategy::Slots {
+    if layout.settings.strategy == Strategy::Slots {
         return card.optional(Text::new("redirects", "重定向"), number(client.map(|client| client.redirects)));
     }
     let routing = |client: &Client| {

@@ -113,10 +113,10 @@ impl Client {
     fn on_reply(&mut self, request: Request, reply: Reply, turn: &mut Turn<Client>) {
         let settings = self.layout.settings;
         let key = request.key;
-        let needs_second_write = settings.way.writes_twice() && request.epoch == 0 && self.layout.moves(key);
+        let needs_second_write = settings.strategy.writes_twice() && request.epoch == 0 && self.layout.moves(key);
         match reply {
             Reply::Moved { owner, epoch } => {
-                if settings.way == Strategy::Slots {
+                if settings.strategy == Strategy::Slots {
                     self.slots.insert(self.layout.slot(key), owner);
                 } else {
                     self.epoch = self.epoch.max(epoch);
@@ -191,7 +191,7 @@ impl Role for Client {
         self.begin(key, verb, turn);
     }
 
-    fn intervene(&mut self, key: &str, arguments: &[u32], turn: &mut Turn<Client>) -> bool {
+    fn on_custom_fault(&mut self, key: &str, arguments: &[u32], turn: &mut Turn<Client>) -> bool {
         if !self.layout.settings.is_sandbox || self.pending.is_some() {
             return false;
         }
@@ -212,7 +212,7 @@ impl Role for Client {
         }
     }
 
-    fn face(&self, _disk: &Diskless) -> NodeStatus {
+    fn status(&self, _disk: &Diskless) -> NodeStatus {
         if self.pending.is_some() {
             NodeStatus::new("Waiting", "等待响应", StatusKind::Waiting)
         } else {

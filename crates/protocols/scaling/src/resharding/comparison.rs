@@ -21,7 +21,7 @@ pub static COMPARISON: Comparison = Comparison {
         "Use a backfill with CDC: nothing is lost, and writes block for milliseconds. Stopping writes is equally safe, but downtime lasts for the whole copy. All dual-write variants can resurrect deleted rows. Consistent hashing or slots move a fifth of the rows instead of four fifths.",
         "首选全量复制加增量同步：数据不丢，停写时间只有毫秒级。停写迁移同样可靠，但整个复制期间都不能写入。三种双写方案都可能让已删除的数据复活。使用一致性哈希或哈希槽，迁移量可从五分之四降到五分之一。",
     ),
-    ways: &[
+    strategies: &[
         strategy(Text::new("Stop writes", "停写迁移"), &["way=stop"]),
         strategy(Text::new("Dual writes, UPDATE", "双写 UPDATE"), &["way=update"]),
         strategy(Text::new("Dual writes, upsert", "双写 upsert"), &["way=upsert"]),

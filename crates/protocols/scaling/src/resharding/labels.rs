@@ -93,17 +93,17 @@ pub(super) fn label(message: &Message, context: &EventContext, settings: &Settin
 fn request_label(request: &Request, settings: &Settings) -> MessageLabel {
     let (sql, redis, value) = match request.verb {
         Verb::Update(value) => ("UPDATE", "SET", Some(Row { value, ..Row::FIRST })),
-        Verb::SecondWrite(row @ Some(_)) if settings.way == Strategy::Update => ("UPDATE", "SET", row),
+        Verb::SecondWrite(row @ Some(_)) if settings.strategy == Strategy::Update => ("UPDATE", "SET", row),
         Verb::SecondWrite(row @ Some(_)) => ("UPSERT", "SET", row),
         Verb::Delete | Verb::SecondWrite(None) => ("DELETE", "DEL", None),
         Verb::Read => ("SELECT", "GET", None),
     };
     let key = request.key;
-    let mut content = if settings.way == Strategy::Slots { say!("key {key}", "键 {key}") } else { row_name(key) };
+    let mut content = if settings.strategy == Strategy::Slots { say!("key {key}", "键 {key}") } else { row_name(key) };
     if value.is_some() {
         content = joined(&content, ": ", &row_value(value));
     }
-    let label = with(Text::same(if settings.way == Strategy::Slots { redis } else { sql }), &content);
+    let label = with(Text::same(if settings.strategy == Strategy::Slots { redis } else { sql }), &content);
     let asking = Text::same("ASKING");
     if request.is_asking { MessageLabel::new(joined(&asking, "; ", &label.long), asking) } else { label }
 }

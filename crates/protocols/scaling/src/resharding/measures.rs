@@ -130,9 +130,9 @@ fn longest_wait(run: &Finished) -> Total {
 fn move_time(run: &Finished) -> Total {
     let Finished { trace, faults, .. } = *run;
     let is_start = |fault: u16| {
-        matches!(faults.get(usize::from(fault)), Some(Fault::Intervention { key: ADD_SHARD | REMOVE_SHARD, .. }))
+        matches!(faults.get(usize::from(fault)), Some(Fault::CustomFault { key: ADD_SHARD | REMOVE_SHARD, .. }))
     };
-    let start = trace.steps.iter().rfind(|step| matches!(step.kind, StepKind::Strike(fault) if is_start(fault)));
+    let start = trace.steps.iter().rfind(|step| matches!(step.kind, StepKind::Inject(fault) if is_start(fault)));
     let began = start.map_or(Instant::START, |step| step.at);
 
     let last = trace.locals.iter().rev().find_map(|local| Some((local.due, local.payload.get::<Checkpoint>()?.stage)));

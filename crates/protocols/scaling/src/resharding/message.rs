@@ -125,8 +125,7 @@ pub enum Order {
     Load {
         changes: Vec<RowChange>,
         /// The write mode.
-        #[doc(alias = "mode")]
-        manner: WriteMode,
+        mode: WriteMode,
     },
     /// Block writes.
     #[request("stop" = "stop writes", "停写", "暂停处理写入。")]

@@ -74,7 +74,7 @@ impl Definition for Resharding {
     const TERMS: &'static [Term] = words::TERMS;
     const PROPERTIES: &'static [Property] = properties::PROPERTIES;
     const SERVICE_PROPERTIES: &'static [&'static str] = &["short-wait"];
-    const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
+    const SCENARIOS: &'static [ScenarioSpec] = scenarios::ENTRIES;
     const OPERATIONS: &'static [CustomFault] = operations::OPERATIONS;
     const SANDBOXES: &'static [Sandbox] = scenarios::SANDBOXES;
     const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
@@ -83,7 +83,7 @@ impl Definition for Resharding {
         settings.conflict()
     }
 
-    fn is_judged(settings: &Settings, property: &Property) -> bool {
+    fn is_checked(settings: &Settings, property: &Property) -> bool {
         match property.id {
             id if id == property::ROWS_INTACT.id => true,
             id if id == property::UNIQUE_IDS.id => settings.work == Work::Insert,

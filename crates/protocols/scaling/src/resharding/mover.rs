@@ -105,9 +105,9 @@ impl Mover {
 
     /// The stage after the completed one.
     fn next_stage(&self) -> Stage {
-        let Settings { way, check, back, mistake, rows, .. } = self.layout.settings;
+        let Settings { strategy, check, back, mistake, rows, .. } = self.layout.settings;
         let repairs_late = mistake == Mistake::RepairLate;
-        match (self.at.stage, way) {
+        match (self.at.stage, strategy) {
             (Stage::Import, _) => Stage::Migrate,
             (Stage::Migrate, _) | (Stage::Stop, Strategy::Stop) => Stage::Copy,
             (Stage::Copy, _) if self.at.copied_up_to < rows => Stage::Copy,
@@ -132,14 +132,14 @@ impl Mover {
 
     /// The binlog position to request from a shard, if any.
     fn position(&self, index: u8) -> Option<u32> {
-        let Settings { way, back, mistake, .. } = self.layout.settings;
+        let Settings { strategy, back, mistake, .. } = self.layout.settings;
         let is_skipped = match self.at.stage {
             Stage::Stop => {
                 mistake == Mistake::SwitchEarly || (is_new_routing(self.at.epoch) && back == Back::WithoutLog)
             }
             _ => mistake == Mistake::LogFromEnd,
         };
-        (way == Strategy::Log && !is_skipped).then(|| self.at.positions.get(&index).copied().unwrap_or(0))
+        (strategy == Strategy::Log && !is_skipped).then(|| self.at.positions.get(&index).copied().unwrap_or(0))
     }
 
     /// This stage's command to a shard.
@@ -153,7 +153,7 @@ impl Mover {
             (Stage::Follow, true) => Order::Follow { position },
             (Stage::Stop, true) => Order::Stop { position },
             (Stage::Compare, _) => Order::Compare,
-            (Stage::Switch, false) if self.layout.settings.way == Strategy::Slots => return None,
+            (Stage::Switch, false) if self.layout.settings.strategy == Strategy::Slots => return None,
             (Stage::Assign, false) | (Stage::Switch, _) => Order::Switch(self.at.epoch + 1),
             (Stage::Undo, true) => Order::Resume,
             _ => return None,
@@ -163,7 +163,7 @@ impl Mover {
     /// Whether writes are blocked for a cutover that can still be aborted.
     fn can_abort(&self) -> bool {
         match self.at.stage {
-            Stage::Stop => self.layout.settings.way != Strategy::Stop,
+            Stage::Stop => self.layout.settings.strategy != Strategy::Stop,
             Stage::Compare => !is_new_routing(self.at.epoch),
             _ => false,
         }
@@ -253,17 +253,21 @@ impl Mover {
 
     /// Runs once every shard has responded.
     fn end_round(&mut self, turn: &mut Turn<Mover>) {
-        let Settings { way, lag, .. } = self.layout.settings;
+        let Settings { strategy, lag, .. } = self.layout.settings;
         if (self.at.stage, self.round) == (Stage::Compare, Round::Ask) {
             self.changes = self.repairs();
         }
         match (self.round, self.at.stage) {
             _ if self.changes.is_empty() => self.end_stage(turn),
             // Redis blocks keys while they migrate, so the migrator throttles between batches.
-            (Round::Ask, Stage::Copy) if way != Strategy::Slots => turn.set(Timer::Transfer, self.batch_duration()),
+            (Round::Ask, Stage::Copy) if strategy != Strategy::Slots => {
+                turn.set(Timer::Transfer, self.batch_duration())
+            }
             (Round::Ask, Stage::Stop) => turn.set(Timer::Transfer, lag),
             (Round::Ask, _) => self.load(turn),
-            (Round::Load, _) if way == Strategy::Slots => self.start_round(Round::Forget, Mover::delete_command, turn),
+            (Round::Load, _) if strategy == Strategy::Slots => {
+                self.start_round(Round::Forget, Mover::delete_command, turn)
+            }
             (Round::Load, _) => self.end_stage(turn),
             (Round::Forget, _) => turn.set(Timer::Rest, self.batch_duration()),
         }
@@ -274,14 +278,14 @@ impl Mover {
     }
 
     fn load_command(&self, index: u8) -> Option<Order> {
-        let (epoch, mode) = match (self.at.stage, self.layout.settings.way) {
+        let (epoch, mode) = match (self.at.stage, self.layout.settings.strategy) {
             (Stage::Compare, _) => (1, WriteMode::Overwrite),
             (_, Strategy::Upsert | Strategy::Newer) => (1, WriteMode::IfAbsentOrNewer),
             _ => (self.at.epoch + 1, WriteMode::Overwrite),
         };
         let changes = self.changes.iter().filter(|change| self.layout.owner(epoch, change.key) == index);
         let changes: Vec<RowChange> = changes.copied().collect();
-        (!changes.is_empty()).then_some(Order::Load { changes, manner: mode })
+        (!changes.is_empty()).then_some(Order::Load { changes, mode })
     }
 
     fn delete_command(&self, index: u8) -> Option<Order> {
@@ -304,7 +308,7 @@ impl Mover {
 
     /// Publishes the new routing table. A client that misses it learns from `MOVED`, as Redis clients always do.
     fn announce(&self, turn: &mut Turn<Mover>) {
-        if self.layout.settings.way != Strategy::Slots {
+        if self.layout.settings.strategy != Strategy::Slots {
             for client in (0..self.layout.settings.writers()).map(NodeId) {
                 turn.send_connected(client, Message::Table(self.at.epoch));
             }
@@ -327,7 +331,7 @@ impl Role for Mover {
     type Setup = Arc<Layout>;
 
     fn start(layout: &Arc<Layout>, turn: &mut Turn<Mover>) -> Mover {
-        let stage = if layout.settings.is_sandbox { Stage::Done } else { first_stage(layout.settings.way) };
+        let stage = if layout.settings.is_sandbox { Stage::Done } else { first_stage(layout.settings.strategy) };
         let positions = SortedMap::new();
         let first = Checkpoint { subject: Subject::NONE, number: 0, stage, epoch: 0, copied_up_to: 0, positions };
         let mut mover = Mover {
@@ -373,8 +377,8 @@ impl Role for Mover {
         }
     }
 
-    fn intervene(&mut self, key: &str, _arguments: &[u32], turn: &mut Turn<Mover>) -> bool {
-        let Settings { way, is_sandbox, .. } = self.layout.settings;
+    fn on_custom_fault(&mut self, key: &str, _arguments: &[u32], turn: &mut Turn<Mover>) -> bool {
+        let Settings { strategy, is_sandbox, .. } = self.layout.settings;
         if !is_sandbox || self.at.stage != Stage::Done {
             return false;
         }
@@ -382,9 +386,9 @@ impl Role for Mover {
         let stage = match (key, is_new_routing(self.at.epoch)) {
             (ADD_SHARD, false) => {
                 self.at.copied_up_to = 0;
-                first_stage(way)
+                first_stage(strategy)
             }
-            (REMOVE_SHARD, true) if way == Strategy::Log => Stage::Stop,
+            (REMOVE_SHARD, true) if strategy == Strategy::Log => Stage::Stop,
             _ => return false,
         };
 
@@ -400,7 +404,7 @@ impl Role for Mover {
         }
     }
 
-    fn face(&self, _disk: &Progress) -> NodeStatus {
+    fn status(&self, _disk: &Progress) -> NodeStatus {
         match (self.at.stage, is_new_routing(self.at.epoch)) {
             _ if self.at.number == 0 => NodeStatus::new("Idle", "空闲", StatusKind::Idle),
             (Stage::Import | Stage::Migrate, _) => NodeStatus::new("Preparing", "标记槽", StatusKind::Busy),

@@ -30,8 +30,8 @@ fn operation(context: &EventContext, mover: &Mover) -> Option<Text> {
         (StepKind::Start, false, _) => {
             ("The migrator starts, with no migration in progress", "迁移程序启动，当前没有迁移任务")
         }
-        (StepKind::Strike(_), true, false) => ("A shard is added, and the migration begins", "添加分片，开始迁移数据"),
-        (StepKind::Strike(_), true, _) => (
+        (StepKind::Inject(_), true, false) => ("A shard is added, and the migration begins", "添加分片，开始迁移数据"),
+        (StepKind::Inject(_), true, _) => (
             "To remove the new shard, the migrator stops writes and replicates the changes back",
             "为移除新分片，迁移程序先停写，再反向同步增量数据",
         ),
@@ -311,7 +311,7 @@ fn at_mover(context: &EventContext, mover: &Mover) -> Option<Text> {
         };
     }
     Some(match mover.at.stage {
-        Stage::Switch if mover.layout.settings.way == Strategy::Slots => {
+        Stage::Switch if mover.layout.settings.strategy == Strategy::Slots => {
             Text::new("The migrator tells the source nodes to release the slots", "迁移程序通知旧节点释放这些槽")
         }
         stage => entered(stage, mover.at.epoch),

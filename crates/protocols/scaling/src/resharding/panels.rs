@@ -26,7 +26,7 @@ pub(super) fn panel(view: &View, layout: &Layout) -> Panel {
             let letter = |id| QueuedMessage {
                 name: format!("#{id}"),
                 state: Text::new("inserted", "已插入"),
-                mood: StatusKind::Idle,
+                kind: StatusKind::Idle,
             };
             map.stores[usize::from(index)].inserted.iter().map(letter).collect()
         }),
@@ -79,14 +79,14 @@ fn rows(map: &Map, index: u8, written: &Written, precedes_cutover: bool) -> Shar
 }
 
 fn tables(counts: &[u32]) -> Vec<QueuedMessage> {
-    let empty = |name| QueuedMessage { name, state: Text::new("empty", "空表"), mood: StatusKind::Idle };
+    let empty = |name| QueuedMessage { name, state: Text::new("empty", "空表"), kind: StatusKind::Idle };
     if counts.len() <= LETTERS_MAX {
         let letter = |(table, rows): (usize, &u32)| match rows {
             0 => empty(format!("t{table}")),
             _ => QueuedMessage {
                 name: format!("t{table}"),
                 state: say!("rows: {rows}", "{rows} 行"),
-                mood: StatusKind::Holding,
+                kind: StatusKind::Holding,
             },
         };
         return counts.iter().enumerate().map(letter).collect();
@@ -94,7 +94,7 @@ fn tables(counts: &[u32]) -> Vec<QueuedMessage> {
     let used = counts.iter().filter(|rows| **rows > 0).count();
     let in_use =
         QueuedMessage {
-            name: format!("{used} ×"), state: Text::new("in use", "有数据"), mood: StatusKind::Holding
+            name: format!("{used} ×"), state: Text::new("in use", "有数据"), kind: StatusKind::Holding
         };
     vec![in_use, empty(format!("{} ×", counts.len() - used))]
 }

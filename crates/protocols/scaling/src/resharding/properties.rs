@@ -79,7 +79,7 @@ struct Commits {
 impl Commits {
     /// The rows newly written in this step; `None` if the step cannot have changed a shard's disk.
     fn ingest(&mut self, view: &View) -> Option<Vec<Key>> {
-        let (StepKind::Start | StepKind::Durable(_) | StepKind::Strike(_)) = view.step.kind else { return None };
+        let (StepKind::Start | StepKind::Durable(_) | StepKind::Inject(_)) = view.step.kind else { return None };
         let node = view.step.node;
         let (_, store) = view.node::<Shard>(view.step.node)?;
         self.layout = self.layout.take().or_else(|| layout_in(view));

@@ -141,7 +141,7 @@ impl Role for Analyst {
         self.is_refused |= self.awaited.contains(&peer);
     }
 
-    fn face(&self, _disk: &Diskless) -> NodeStatus {
+    fn status(&self, _disk: &Diskless) -> NodeStatus {
         match (self.is_refused, self.awaited.is_empty()) {
             (true, _) => NodeStatus::new("Failed", "查询失败", StatusKind::Decided(Outcome::Abort)),
             (false, true) => NodeStatus::new("Done", "得到结果", StatusKind::Decided(Outcome::Commit)),

@@ -7,8 +7,7 @@ use faultline_protocol::prelude::*;
 settings! {
     pub struct Settings {
         /// The strategy.
-        #[doc(alias = "strategy")]
-        way: Strategy = choice("way")
+        strategy: Strategy = choice("way")
             .named("Strategy", "迁移方案")
             .help("How rows are migrated to their new shards.", "将数据迁移到新分片的方式。")
             .cited("Vitess, VReplication"),
@@ -264,7 +263,7 @@ impl Settings {
 
     /// The effective placement.
     pub fn placed_by(&self) -> Placement {
-        if self.way == Strategy::Slots { Placement::Slots } else { self.placement }
+        if self.strategy == Strategy::Slots { Placement::Slots } else { self.placement }
     }
 
     pub fn conflict(&self) -> Option<Text> {
@@ -276,11 +275,11 @@ impl Settings {
             ("a sandbox needs a workload that updates rows", "沙盒需要选择会修改数据的业务操作")
         } else if self.work == Work::TwoKeys && self.placed_by() != Placement::Slots {
             ("work=two-keys needs placement=slots", "work=two-keys 需要 placement=slots")
-        } else if needs_log && self.way != Strategy::Log {
+        } else if needs_log && self.strategy != Strategy::Log {
             ("rollback and binlog mistakes need way=log", "回滚选项和与 binlog 有关的错误选项都需要 way=log")
-        } else if compares && !self.way.writes_twice() {
+        } else if compares && !self.strategy.writes_twice() {
             ("verification and repair need a dual-write strategy", "校验和修复需要双写方案")
-        } else if self.mistake == Mistake::Unchecked && self.way == Strategy::Slots {
+        } else if self.mistake == Mistake::Unchecked && self.strategy == Strategy::Slots {
             ("Redis always checks a key's slot", "Redis 总会校验键所在的槽")
         } else {
             return None;
@@ -291,11 +290,11 @@ impl Settings {
     /// Whether the parameter can affect a run, given the others.
     pub(super) fn applies(&self, key: &str) -> bool {
         match key {
-            "placement" => self.way != Strategy::Slots,
+            "placement" => self.strategy != Strategy::Slots,
             "begins" | "limit" => self.writers() > 0,
             "requests" => self.work == Work::Steady,
             "batch" | "speed" | "lag" | "switch-timeout" => self.added > 0,
-            "on-ask" => self.added > 0 && self.way == Strategy::Slots,
+            "on-ask" => self.added > 0 && self.strategy == Strategy::Slots,
             "page" => self.work == Work::Page,
             "tables" => self.work == Work::Count,
             "table-by" => self.work == Work::Count && self.tables > 1,

@@ -39,7 +39,7 @@ impl Shard {
         let settings = &self.layout.settings;
         match request.verb {
             Verb::SecondWrite(_) => Route::Serve,
-            _ if settings.way == Strategy::Slots => self.route_by_slot(request),
+            _ if settings.strategy == Strategy::Slots => self.route_by_slot(request),
             verb if verb.is_first_write() && self.store.is_read_only => Route::Hold,
             _ if settings.mistake == Mistake::Unchecked => Route::Serve,
             // The client learned of the cutover before this shard did.
@@ -84,7 +84,7 @@ impl Shard {
     }
 
     fn write_second(&mut self, change: RowChange, turn: &mut Turn<Shard>) -> Reply {
-        let mode = match self.layout.settings.way {
+        let mode = match self.layout.settings.strategy {
             Strategy::Update => WriteMode::IfPresent,
             Strategy::Newer => WriteMode::IfAbsentOrNewer,
             _ => WriteMode::Overwrite,
@@ -136,7 +136,7 @@ impl Shard {
         match order {
             Order::Copy { keys, position } => {
                 let up_to = *keys.end();
-                if self.layout.settings.way == Strategy::Slots {
+                if self.layout.settings.strategy == Strategy::Slots {
                     self.record(Record::Locked(up_to), turn);
                 }
                 let own = keys.clone().filter(|key| self.owns(*key) && self.row(*key).is_some());
@@ -149,10 +149,10 @@ impl Shard {
                 return ShardReport::Stopped(self.tail(*position, Key::MAX));
             }
             Order::Compare => return ShardReport::Listed(self.moving(self.layout.keys())),
-            Order::Load { changes, manner } => {
+            Order::Load { changes, mode } => {
                 // The binlog may change a row several times; the last change wins, whatever the current value.
                 let applies = |change: &&RowChange| {
-                    *manner == WriteMode::Overwrite || manner.affects(self.row(change.key), change.row)
+                    *mode == WriteMode::Overwrite || mode.affects(self.row(change.key), change.row)
                 };
                 self.record(Record::Carried(changes.iter().filter(applies).copied().collect()), turn);
             }
@@ -202,7 +202,7 @@ impl Role for Shard {
         self.held.retain(|(client, _)| *client != peer);
     }
 
-    fn face(&self, disk: &Store) -> NodeStatus {
+    fn status(&self, disk: &Store) -> NodeStatus {
         let is_new = self.place >= self.layout.settings.shards;
         match disk {
             Store { is_read_only: true, .. } => NodeStatus::new("Read-only", "只读", StatusKind::Waiting),

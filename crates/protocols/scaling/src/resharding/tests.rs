@@ -124,7 +124,7 @@ fn migrating_slots_are_routed_as_redis_specifies() {
 #[test]
 fn comparison_advice_matches_its_measures() {
     let [quiet, busy] = [0, 1].map(|trial| &COMPARISON.trials[trial].loads[0]);
-    for strategy in COMPARISON.ways {
+    for strategy in COMPARISON.strategies {
         let name = &strategy.name.en;
         let quiet = run(&strategy.under(quiet));
         let is_modulo = !name.contains("ring") && !name.contains("slots");

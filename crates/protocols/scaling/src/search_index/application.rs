@@ -25,7 +25,7 @@ enum Then {
     ListRows(Vec<Document>),
     Scan,
     /// The rows are compared with these documents.
-    Mend(Vec<Document>),
+    Repair(Vec<Document>),
     /// The hits are displayed, but need not include the last save.
     ListEarlier,
 }
@@ -117,7 +117,7 @@ impl Application {
             Action::OpenPage(id) => {
                 self.query_database(Statement::Page, Query::Get(Key::Product(id)), Then::Nothing, turn)
             }
-            Action::Load => self.query_database(Statement::Scan, Query::Scan, Then::Mend(Vec::new()), turn),
+            Action::Load => self.query_database(Statement::Scan, Query::Scan, Then::Repair(Vec::new()), turn),
         }
     }
 
@@ -132,7 +132,7 @@ impl Application {
     fn edit(&mut self, edit: Edit, also: Option<Write<Row>>, turn: &mut Turn<Application>) {
         let edit = timestamped(edit, turn.wall());
         let mut writes: Vec<_> = [edit.write()].into_iter().chain(also).collect();
-        let then = match self.settings.way {
+        let then = match self.settings.strategy {
             Strategy::Log => Then::Saved(edit),
             Strategy::Outbox => {
                 writes.push(Write::Insert(Row::Outbox(edit)));
@@ -149,7 +149,7 @@ impl Application {
 
     fn query_database(&mut self, statement: Statement, query: Query<Row>, then: Then, turn: &mut Turn<Application>) {
         let call = Call { number: self.statements.add(then), statement };
-        turn.send_connected(DATABASE, Message::Store(store::Message::Ask { call, query }));
+        turn.send_connected(DATABASE, Message::Store(store::Message::Request { call, query }));
     }
 
     fn read(&mut self, request: Request, then: Then, turn: &mut Turn<Application>) {
@@ -207,7 +207,7 @@ impl Application {
                 self.is_list_earlier = matches!(then, Then::ListEarlier);
             }
             // Rows are read after documents, so the rows are never staler.
-            Some(Then::Scan) => self.query_database(Statement::Scan, Query::Scan, Then::Mend(hits), turn),
+            Some(Then::Scan) => self.query_database(Statement::Scan, Query::Scan, Then::Repair(hits), turn),
             _ => {}
         }
     }
@@ -223,7 +223,7 @@ impl Application {
                 let products = Products::of(rows);
                 self.list = Some(hits.iter().filter_map(|hit| products.document(hit.product.id)).collect());
             }
-            (Some(Then::Mend(hits)), Response::Rows(rows)) => {
+            (Some(Then::Repair(hits)), Response::Rows(rows)) => {
                 self.index(Products::of(rows).differences(&hits), Then::Nothing, turn);
             }
             _ => {}
@@ -271,8 +271,8 @@ impl Role for Application {
 
     fn receive(&mut self, _from: NodeId, message: &Message, turn: &mut Turn<Application>) {
         match message {
-            Message::Store(store::Message::Answer { call, answer }) => {
-                self.on_database_response(call.number, answer, turn)
+            Message::Store(store::Message::Response { call, response }) => {
+                self.on_database_response(call.number, response, turn)
             }
             Message::Reply { number, reply: Reply::Hits(hits) } => self.on_hits(*number, hits.clone(), turn),
             Message::Reply { number, reply: Reply::Document(_) } => self.on_hits(*number, Vec::new(), turn),
@@ -295,7 +295,7 @@ impl Role for Application {
         }
     }
 
-    fn intervene(&mut self, key: &str, _arguments: &[u32], turn: &mut Turn<Application>) -> bool {
+    fn on_custom_fault(&mut self, key: &str, _arguments: &[u32], turn: &mut Turn<Application>) -> bool {
         match key {
             RECONCILE => self.read(Request::Search, Then::Scan, turn),
             _ if !self.settings.is_sandbox => return false,
@@ -314,7 +314,7 @@ impl Role for Application {
         }
     }
 
-    fn face(&self, _disk: &Diskless) -> NodeStatus {
+    fn status(&self, _disk: &Diskless) -> NodeStatus {
         if [&self.statements, &self.writes, &self.reads].iter().any(|awaited| !awaited.then.is_empty()) {
             NodeStatus::new("Waiting", "等待响应", StatusKind::Waiting)
         } else {

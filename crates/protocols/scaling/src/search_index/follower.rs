@@ -73,7 +73,7 @@ impl Follower {
         self.read.position += 1;
         self.reconnects = 0;
         for write in writes {
-            let changes = match (self.settings.way, write.row()) {
+            let changes = match (self.settings.strategy, write.row()) {
                 (Strategy::Outbox, Some(Row::Outbox(edit))) => self.read.products.apply(*edit),
                 (Strategy::Outbox, _) => Vec::new(),
                 _ => self.read.products.replay(write),
@@ -164,11 +164,11 @@ impl Role for Follower {
         }
     }
 
-    fn intervene(&mut self, key: &str, _arguments: &[u32], _turn: &mut Turn<Follower>) -> bool {
+    fn on_custom_fault(&mut self, key: &str, _arguments: &[u32], _turn: &mut Turn<Follower>) -> bool {
         key == SKIP && !std::mem::replace(&mut self.skips_next, true)
     }
 
-    fn face(&self, _disk: &Records<Checkpoint>) -> NodeStatus {
+    fn status(&self, _disk: &Records<Checkpoint>) -> NodeStatus {
         if self.tasks.is_empty() {
             NodeStatus::new("Idle", "空闲", StatusKind::Idle)
         } else {

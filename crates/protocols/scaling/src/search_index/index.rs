@@ -262,7 +262,7 @@ impl Role for Index {
         self.release(turn);
     }
 
-    fn face(&self, _disk: &Disk) -> NodeStatus {
+    fn status(&self, _disk: &Disk) -> NodeStatus {
         if self.routing.replica == Some(self.me) {
             NodeStatus::new("Replica", "副本分片", StatusKind::Idle)
         } else if !self.is_primary() {

@@ -123,10 +123,10 @@ fn request_label(request: Request, settings: &Settings) -> MessageLabel {
 
 fn database_label(message: &store::Message<Row>, settings: &Settings) -> MessageLabel {
     match message {
-        store::Message::Ask { query: Query::Transact(writes), .. } => transaction("COMMIT", writes, settings),
-        store::Message::Ask { call, .. } if call.statement == Statement::Scan => plain("SELECT *", "全表扫描"),
-        store::Message::Ask { .. } => plain("SELECT", "SELECT"),
-        store::Message::Answer { answer, .. } => match answer {
+        store::Message::Request { query: Query::Transact(writes), .. } => transaction("COMMIT", writes, settings),
+        store::Message::Request { call, .. } if call.statement == Statement::Scan => plain("SELECT *", "全表扫描"),
+        store::Message::Request { .. } => plain("SELECT", "SELECT"),
+        store::Message::Response { response, .. } => match response {
             Response::Found(Row::Product(product)) => MessageLabel::new(price(*product), literal(product.price)),
             Response::Found(_) | Response::Rows(_) => plain("rows", "查询结果"),
             Response::Missing => plain("no row", "无记录"),

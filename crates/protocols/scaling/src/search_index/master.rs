@@ -75,7 +75,7 @@ impl Role for Master {
     }
 
     /// Only an in-sync replica may be promoted.
-    fn intervene(&mut self, key: &str, _arguments: &[u32], turn: &mut Turn<Master>) -> bool {
+    fn on_custom_fault(&mut self, key: &str, _arguments: &[u32], turn: &mut Turn<Master>) -> bool {
         let Routing { term, primary, replica } = self.routing;
         let Some(replica) = replica.filter(|_| key == FAIL_OVER) else { return false };
         self.decide(Routing { term: term + 1, primary: replica, replica: None }, turn);
@@ -83,7 +83,7 @@ impl Role for Master {
         true
     }
 
-    fn face(&self, _disk: &Records<Routing>) -> NodeStatus {
+    fn status(&self, _disk: &Records<Routing>) -> NodeStatus {
         NodeStatus::new("Ready", "就绪", StatusKind::Idle)
     }
 }

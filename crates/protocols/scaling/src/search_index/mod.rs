@@ -66,11 +66,11 @@ impl Definition for SearchIndex {
     const MODELLED: &'static [Text] = words::MODELLED;
     const NOT_MODELLED: &'static [Text] = words::NOT_MODELLED;
     const TERMS: &'static [Term] = words::TERMS;
-    const INTERVENTIONS: &'static [CustomFault] = words::CUSTOM_FAULTS;
+    const CUSTOM_FAULTS: &'static [CustomFault] = words::CUSTOM_FAULTS;
     const PROPERTIES: &'static [Property] = properties::PROPERTIES;
     const SERVICE_PROPERTIES: &'static [&'static str] = &["bounded-lag"];
     const KEY_TIMEOUTS: &'static [&'static str] = &["gc-deletes"];
-    const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
+    const SCENARIOS: &'static [ScenarioSpec] = scenarios::ENTRIES;
     const OPERATIONS: &'static [CustomFault] = operations::OPERATIONS;
     const SANDBOXES: &'static [Sandbox] = scenarios::SANDBOXES;
     const TIMEOUT_TIMERS: &'static [&'static str] = &["timeout", "replica-timeout"];
@@ -80,7 +80,7 @@ impl Definition for SearchIndex {
         settings.conflict()
     }
 
-    fn is_judged(settings: &Settings, property: &Property) -> bool {
+    fn is_checked(settings: &Settings, property: &Property) -> bool {
         match property.id {
             id if id == property::STAYS_DELETED.id => settings.plan == Plan::Delete,
             id if id == property::FRESH.id => settings.plan != Plan::Rebuild,
@@ -102,7 +102,7 @@ impl Definition for SearchIndex {
             node::<Store>("db", Text::new("Database", "数据库"), Position::Store, fsync, &rows),
         ];
         let mut links = Vec::new();
-        if settings.way.has_follower() {
+        if settings.strategy.has_follower() {
             // The indexer's lag is the time that the log takes to reach it.
             let latency = settings.latency_model.around(settings.lag);
             links.push(LinkSpec { from: DATABASE, to: NodeId(nodes.len() as u8), latency });

@@ -42,7 +42,7 @@ fn stored(operation: &Operation, tables: &Products) -> QueuedMessage {
 }
 
 fn queued_message(id: u8, state: Text, kind: StatusKind) -> QueuedMessage {
-    QueuedMessage { name: format!("#{id}"), state, mood: kind }
+    QueuedMessage { name: format!("#{id}"), state, kind }
 }
 
 fn described(Document { product: Product { version, price, stock, .. }, category }: Document) -> Text {

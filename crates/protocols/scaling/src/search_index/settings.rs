@@ -8,8 +8,7 @@ use faultline_protocol::prelude::*;
 settings! {
     pub struct Settings {
         /// The strategy.
-        #[doc(alias = "strategy")]
-        way: Strategy = choice("way")
+        strategy: Strategy = choice("way")
             .named("Strategy", "同步方案")
             .help("How a change gets from the database into the index.", "数据库的变更怎样进入索引。"),
         plan: Plan = choice("plan")
@@ -161,7 +160,7 @@ pub const DATABASE: NodeId = NodeId(1);
 impl Settings {
     /// The node of a shard copy. Index 0 is the initial primary.
     pub fn copy(&self, index: u8) -> NodeId {
-        NodeId(2 + u8::from(self.way.has_follower()) + index)
+        NodeId(2 + u8::from(self.strategy.has_follower()) + index)
     }
 
     pub fn master(&self) -> NodeId {
@@ -186,7 +185,7 @@ impl Settings {
 
     /// The time within which a commit should be searchable.
     pub fn lag_allowed(&self) -> Span {
-        let lag = if self.way.has_follower() { self.lag } else { Span::ZERO };
+        let lag = if self.strategy.has_follower() { self.lag } else { Span::ZERO };
         self.refresh_interval + lag + self.slack()
     }
 
@@ -204,7 +203,7 @@ impl Settings {
     /// Whether the parameter can affect a run, given the others.
     pub(super) fn applies(&self, key: &str) -> bool {
         match key {
-            "lag" | "workers" => self.way.has_follower(),
+            "lag" | "workers" => self.strategy.has_follower(),
             _ => true,
         }
     }

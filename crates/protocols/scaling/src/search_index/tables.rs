@@ -102,7 +102,7 @@ impl store::Row for Row {
         if let Row::Product(product) = self { product.version } else { 1 }
     }
 
-    fn face(_log: &Log<Row>) -> NodeStatus {
+    fn status(_log: &Log<Row>) -> NodeStatus {
         NodeStatus::new("Ready", "就绪", StatusKind::Idle)
     }
 }

@@ -16,7 +16,7 @@ const QUEUED: Text = Text::new("queued", "排队");
 pub(super) fn cards(view: &View, settings: &Settings) -> Vec<Card> {
     let users = view.node::<Users>(USERS).and_then(|(users, _)| users);
     // A restart of the users' node loses the request count.
-    let requests = users.filter(|users| users.skipped == 0).map_or(0, |users| users.clicks);
+    let requests = users.filter(|users| users.skipped == 0).map_or(0, |users| users.requests);
     let card = |node| match (view.node::<Service>(node), view.node::<Store>(node)) {
         (Some((service, _)), _) => service_card(service, settings),
         (_, Some((store, _))) => database_card(store, requests, settings),
@@ -30,12 +30,12 @@ fn users_card(users: Option<&Users>, settings: &Settings) -> Card {
     let card = Card::new(Icon::Client)
         .with(Text::new("failed", "失败"), checked(number(failed), failed > Some(0)))
         .optional(Text::new("succeeded", "成功"), number(users.map(|users| users.answered)))
-        .optional(Text::new("requests", "请求"), number(users.map(|users| users.clicks)));
+        .optional(Text::new("requests", "请求"), number(users.map(|users| users.requests)));
     // With two paths, or only a few requests, the latest outcomes don't indicate an outage.
     let is_load = settings.is_load() && settings.second_path == SecondPath::None;
     match users.filter(|_| is_load) {
         Some(users) if users.is_in_outage() => {
-            let has_lasted = users.clicks == settings.clicks && owed_to_users(settings) == property::RECOVERS;
+            let has_lasted = users.requests == settings.requests && owed_to_users(settings) == property::RECOVERS;
             card.band(band(BandKind::Wrong, ["most requests fail", "outage"], ["多数请求失败", "故障"]))
                 .alert(has_lasted.then_some(Text::new("No recovery", "未恢复")))
         }
@@ -69,7 +69,7 @@ fn service_card(service: Option<&Service>, settings: &Settings) -> Card {
 }
 
 fn database_card(store: Option<&Store>, requests: u32, settings: &Settings) -> Card {
-    let regime = store.and_then(|store| match (store.trouble, store.waiting()) {
+    let regime = store.and_then(|store| match (store.fault, store.waiting()) {
         (Some(StoreFault::Stalled), _) => band(BandKind::Waiting, ["stalled"; 2], ["卡顿"; 2]),
         (Some(StoreFault::Failing), _) => {
             band(BandKind::Wrong, ["every call fails", "failing"], ["调用全部报错", "报错"])
@@ -124,8 +124,8 @@ fn call_label(call: &Call, settings: &Settings) -> MessageLabel {
         None => Text::new("request", "请求"),
     };
     let mut long = if retry > 0 { say!("retry {retry}", "第 {retry} 次重试") } else { short.clone() };
-    if retry == 0 && call.parent.is_none() && settings.clicks > 1 {
-        long = joined(&long, " ", &literal(call.ticket.click));
+    if retry == 0 && call.parent.is_none() && settings.requests > 1 {
+        long = joined(&long, " ", &literal(call.request_id.click));
     }
     if let Some(deadline) = call.deadline {
         let deadline = match deadline {

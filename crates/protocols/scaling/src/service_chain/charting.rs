@@ -72,7 +72,7 @@ impl Charting for Tally {
                     PendingCall { since: at, parent: call.parent, is_database_call: is_database(to, &self.topology) };
                 self.in_flight += u64::from(pending.is_database_call);
                 self.in_flight_max = self.in_flight_max.max(self.in_flight);
-                self.pending.insert(Origin { caller: node, ticket: call.ticket }, pending);
+                self.pending.insert(Origin { caller: node, request_id: call.request_id }, pending);
                 if node == USERS {
                     self.requests += 1;
                     self.traffic.asked(at);
@@ -80,17 +80,17 @@ impl Charting for Tally {
             }
             (StepKind::Send(_), ..) => self.change_backlog(node, at, |calls| calls.saturating_sub(1)),
             (StepKind::Deliver(_), Some((_, message)), _) => match message.response() {
-                Some((ticket, response)) => {
-                    self.complete(Origin { caller: node, ticket }, response == Response::Reply, at)
+                Some((request_id, response)) => {
+                    self.complete(Origin { caller: node, request_id }, response == Response::Reply, at)
                 }
                 None => self.change_backlog(node, at, |calls| calls + 1),
             },
-            (StepKind::Fire(_), _, Some(&Timer::TimeOut(ticket))) => {
-                self.complete(Origin { caller: node, ticket }, false, at);
+            (StepKind::Fire(_), _, Some(&Timer::TimeOut(request_id))) => {
+                self.complete(Origin { caller: node, request_id }, false, at);
             }
             (StepKind::Fire(_), _, Some(&Timer::Done(origin))) if self.is_useful(origin) => self.useful.count(at),
             (StepKind::Fire(_), _, Some(Timer::Done(_))) => self.wasted.count(at),
-            (StepKind::Strike(fault), ..) if self.killing.get(usize::from(fault)) == Some(&true) => {
+            (StepKind::Inject(fault), ..) if self.killing.get(usize::from(fault)) == Some(&true) => {
                 self.pending.retain(|origin, _| origin.caller != node);
                 self.in_flight = self.pending.values().filter(|call| call.is_database_call).count() as u64;
                 self.change_backlog(node, at, |_| 0);

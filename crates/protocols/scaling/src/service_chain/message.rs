@@ -15,16 +15,14 @@ pub struct CallId {
 pub struct Origin {
     pub caller: NodeId,
     /// The request ID.
-    #[doc(alias = "request_id")]
-    pub ticket: CallId,
+    pub request_id: CallId,
 }
 
 /// One attempt by one layer.
 #[derive(Clone, Copy, Debug, Serialize)]
 pub struct Call {
     /// The request ID.
-    #[doc(alias = "request_id")]
-    pub ticket: CallId,
+    pub request_id: CallId,
     /// From 1.
     pub attempt: u32,
     pub deadline: Option<Deadline>,
@@ -117,7 +115,7 @@ impl Origin {
             Response::Late => Message::Late,
             Response::BreakerOpen => Message::BreakerOpen,
         };
-        turn.send(self.caller, message(self.ticket));
+        turn.send(self.caller, message(self.request_id));
     }
 }
 
@@ -128,8 +126,7 @@ pub enum Timer {
     ///
     /// A request.
     #[word("click" = "request", "请求", "用户发起一次请求。")]
-    #[doc(alias = "Request")]
-    Click(u32),
+    Request(u32),
     /// The caller stops waiting. The callee is not notified.
     #[word("time-out" = "timeout", "超时", "调用方等待超时，但被调用方并不知情。")]
     TimeOut(CallId),
@@ -152,12 +149,12 @@ impl About for CallId {
 
 impl About for Origin {
     fn subject(&self) -> Subject {
-        Subject(self.ticket.click)
+        Subject(self.request_id.click)
     }
 }
 
 impl About for Call {
     fn subject(&self) -> Subject {
-        Subject(self.ticket.click)
+        Subject(self.request_id.click)
     }
 }

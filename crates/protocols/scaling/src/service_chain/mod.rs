@@ -70,13 +70,13 @@ impl Definition for ServiceChain {
     const MODELLED: &'static [Text] = words::MODELLED;
     const NOT_MODELLED: &'static [Text] = words::NOT_MODELLED;
     const TERMS: &'static [Term] = words::TERMS;
-    const INTERVENTIONS: &'static [CustomFault] = words::CUSTOM_FAULTS;
+    const CUSTOM_FAULTS: &'static [CustomFault] = words::CUSTOM_FAULTS;
     const PROPERTIES: &'static [Property] = properties::PROPERTIES;
     const SERVICE_PROPERTIES: &'static [&'static str] =
         &["few-calls", "no-work-for-nobody", "recovers", "goodput", "answered", "contained", "breaker-probes"];
     const KEY_TIMEOUTS: &'static [&'static str] = &["timeout", "patience"];
     const NATURAL_LIMITS: &'static [&'static str] = &["budget", "errors"];
-    const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
+    const SCENARIOS: &'static [ScenarioSpec] = scenarios::ENTRIES;
     const OPERATIONS: &'static [CustomFault] = operations::OPERATIONS;
     const SANDBOXES: &'static [Sandbox] = scenarios::SANDBOXES;
     const TIMEOUT_TIMERS: &'static [&'static str] = &["time-out"];
@@ -113,7 +113,7 @@ impl Definition for ServiceChain {
         settings.conflict()
     }
 
-    fn is_judged(settings: &Settings, property: &Property) -> bool {
+    fn is_checked(settings: &Settings, property: &Property) -> bool {
         match property.id {
             id if id == property::FEW_CALLS.id || id == property::NO_WASTE.id => true,
             id if id == property::ONE_ORDER.id => settings.creates_orders,
@@ -162,7 +162,7 @@ impl Definition for ServiceChain {
         let mut values = values.clone();
         values.set("clicks", Value::Number(requests));
         // Leaves a margin for slow random arrivals.
-        let lasting = settings.think_time().times(2 * u64::from(requests) + 20) + settings.patience;
+        let lasting = settings.think_time().times(2 * u64::from(requests) + 20) + settings.user_timeout;
         Some((values, lasting.min(Span::micros(TIME_MAX_MICROS))))
     }
 }

@@ -32,10 +32,10 @@ fn both(first: &Text, second: &Text) -> Text {
 }
 
 fn at_users(context: &EventContext, before: &Users) -> Option<Text> {
-    if let StepKind::Strike(_) = context.step().kind {
+    if let StepKind::Inject(_) = context.step().kind {
         return requests_sent(context);
     }
-    if let Some(&Timer::Click(request)) = context.fired() {
+    if let Some(&Timer::Request(request)) = context.fired() {
         return Some(if before.settings.takes_second_path(request) {
             say!("A user sends request {request}, which takes the second path", "用户发起请求 {request}，走第二条路径")
         } else {
@@ -54,7 +54,7 @@ fn at_users(context: &EventContext, before: &Users) -> Option<Text> {
     Some(match response {
         Some(Response::Reply) => {
             let outcome = say!("Request {request} succeeds after {took}", "请求 {request} 成功，耗时 {took}");
-            let is_last = request == before.settings.clicks;
+            let is_last = request == before.settings.requests;
             match is_last.then(|| worker_limit::explanation(context, &before.settings)).flatten() {
                 Some(explanation) => both(&outcome, &explanation),
                 None => outcome,
@@ -74,8 +74,8 @@ fn requests_sent(context: &EventContext) -> Option<Text> {
 }
 
 fn at_service(context: &EventContext, before: &Service, after: &Service, here: &Text) -> Option<Text> {
-    if let Some(Message::Call(Call { ticket, .. })) = context.delivered() {
-        let request = ticket.click;
+    if let Some(Message::Call(Call { request_id, .. })) = context.delivered() {
+        let request = request_id.click;
         let waiting = after.waiting();
         if waiting > before.waiting() {
             return Some(say!(
@@ -95,10 +95,10 @@ fn at_service(context: &EventContext, before: &Service, after: &Service, here: &
     if let Some(Timer::BackOff(_)) = context.fired() {
         return next_attempt(context, after, here);
     }
-    let (ticket, response) = completed(context)?;
-    let request = ticket.click;
+    let (request_id, response) = completed(context)?;
+    let request = request_id.click;
     let me = context.step().node;
-    let Some(job) = before.awaiting(ticket) else {
+    let Some(job) = before.awaiting(request_id) else {
         return Some(say!(
             "{here} discards a late response for request {request}",
             "{here:#}丢弃请求 {request} 迟到的响应"
@@ -127,7 +127,7 @@ fn at_service(context: &EventContext, before: &Service, after: &Service, here: &
     let settings = &before.settings;
     let reaction = match context.sent().next().map(|(_, message)| message) {
         _ if response == Response::Reply => return Some(outcome),
-        _ if after.backs_off(ticket) => say!("{here} backs off", "{here:#}开始退避"),
+        _ if after.backs_off(request_id) => say!("{here} backs off", "{here:#}开始退避"),
         _ if !settings.is_retried(response) => Text::new(
             "The rejection is propagated upstream without a retry",
             "调用被拒绝后不重试，直接把错误返回给上游",
@@ -188,20 +188,20 @@ fn deadline_exceeded(here: &Text, request: u32) -> Text {
 }
 
 fn at_database(context: &EventContext, after: &Store, here: &Text) -> Option<Text> {
-    if let StepKind::Strike(_) = context.step().kind {
+    if let StepKind::Inject(_) = context.step().kind {
         return fault_begins(context, after, here).or_else(|| stall_toggled(context, after, here));
     }
     let number = after.received;
     let waiting = after.waiting();
-    if let Some(Message::Call(Call { ticket, .. })) = context.delivered() {
-        let request = ticket.click;
+    if let Some(Message::Call(Call { request_id, .. })) = context.delivered() {
+        let request = request_id.click;
         return Some(match context.sent().next().map(|(_, message)| message) {
             Some(Message::Error(_)) => {
                 say!("{here} receives call {number} and returns an error", "{here:#}收到第 {number} 次调用，返回错误")
             }
             Some(Message::Overloaded(_)) => queue_is_full(here, request),
             Some(_) => deadline_exceeded(here, request),
-            None if after.trouble == Some(StoreFault::Stalled) => say!(
+            None if after.fault == Some(StoreFault::Stalled) => say!(
                 "{here} receives call {number} while stalled: {waiting} queued",
                 "{here:#}在卡顿期间收到第 {number} 次调用，当前有 {waiting} 个调用排队"
             ),
@@ -218,11 +218,11 @@ fn at_database(context: &EventContext, after: &Store, here: &Text) -> Option<Tex
         });
     }
     let outcome = match *context.fired()? {
-        Timer::Done(Origin { caller, ticket }) => {
-            let request = ticket.click;
+        Timer::Done(Origin { caller, request_id }) => {
+            let request = request_id.click;
             let name = context.display_name(caller);
             let service = context.view().node::<Service>(caller).and_then(|(service, _)| service);
-            match service.and_then(|service| service.awaiting(ticket)) {
+            match service.and_then(|service| service.awaiting(request_id)) {
                 Some(_) => {
                     say!("{here} finishes a call for request {request}", "{here:#}执行完请求 {request} 的一次调用")
                 }
@@ -256,7 +256,7 @@ fn recovers(here: &Text, waiting: u32) -> Text {
 
 fn stall_toggled(context: &EventContext, after: &Store, here: &Text) -> Option<Text> {
     let (before, _) = context.ran::<Store>()?;
-    match (before.trouble, after.trouble) {
+    match (before.fault, after.fault) {
         (None, Some(StoreFault::Stalled)) => {
             Some(say!("{here} stalls, so calls queue up", "{here:#}开始卡顿，调用只排队、不执行"))
         }
@@ -269,7 +269,7 @@ fn stall_toggled(context: &EventContext, after: &Store, here: &Text) -> Option<T
 fn fault_begins(context: &EventContext, after: &Store, here: &Text) -> Option<Text> {
     let StepKind::Set(timer) = context.effects().first()?.kind else { return None };
     let duration = context.trace.local(timer).due.since(context.step().at).short();
-    Some(match after.trouble? {
+    Some(match after.fault? {
         StoreFault::Stalled => {
             say!("{here} stalls for {duration}, so calls queue up", "{here:#}卡顿 {duration}，调用只排队、不执行")
         }

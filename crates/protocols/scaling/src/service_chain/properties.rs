@@ -129,7 +129,8 @@ fn few_calls(CallCount { calls, demand }: &mut CallCount, view: &View) -> Monito
     }
     *calls += 1;
     // A crash of the users' node loses the request count.
-    let scripted = users(view).filter(|users| users.clicks > 0).map(|users| users.settings.calls_allowed(users.clicks));
+    let scripted =
+        users(view).filter(|users| users.requests > 0).map(|users| users.settings.calls_allowed(users.requests));
     let Some(allowed) = demand.map(|(_, allowed)| allowed).or(scripted) else { return MonitorOutput::Unchanged };
     if *calls <= allowed {
         return MonitorOutput::Unchanged;
@@ -143,13 +144,13 @@ fn few_calls(CallCount { calls, demand }: &mut CallCount, view: &View) -> Monito
 /// Work starts when a service calls the next layer or a database starts executing a call. One network latency is
 /// tolerated, since a cancellation couldn't have arrived sooner.
 fn no_waste(timed_out: &mut BTreeMap<Origin, Instant>, view: &View) -> MonitorOutput {
-    if let Some(Timer::TimeOut(ticket)) = fired(view) {
-        timed_out.insert(Origin { caller: view.step.node, ticket }, view.step.at);
+    if let Some(Timer::TimeOut(request_id)) = fired(view) {
+        timed_out.insert(Origin { caller: view.step.node, request_id }, view.step.at);
     }
     let Some((origin, at)) = started_for(view).and_then(|origin| timed_out.get_key_value(&origin)) else {
         return MonitorOutput::Unchanged;
     };
-    let click = origin.ticket.click;
+    let click = origin.request_id.click;
     let since = view.step.at.since(*at);
     if since <= LATENCY {
         return MonitorOutput::Unchanged;
@@ -210,7 +211,7 @@ fn contained(_: &mut (), view: &View) -> MonitorOutput {
 
 fn one_order(ordered: &mut BTreeSet<u32>, view: &View) -> MonitorOutput {
     let Some(Timer::Done(origin)) = fired(view) else { return MonitorOutput::Unchanged };
-    let click = origin.ticket.click;
+    let click = origin.request_id.click;
     if ordered.insert(click) {
         return MonitorOutput::Unchanged;
     }

@@ -93,12 +93,12 @@ impl Role for Service {
                     self.call(job, turn);
                 }
             }
-            Timer::Click(_) | Timer::Done(_) | Timer::WellAgain => {}
+            Timer::Request(_) | Timer::Done(_) | Timer::WellAgain => {}
         }
         self.dispatch(turn);
     }
 
-    fn face(&self, _disk: &Diskless) -> NodeStatus {
+    fn status(&self, _disk: &Diskless) -> NodeStatus {
         match (self.busy(), self.waiting()) {
             _ if !self.breakers.iter().all(Breaker::is_closed) => {
                 NodeStatus::new("Breaker open", "已熔断", StatusKind::Holding)
@@ -106,7 +106,7 @@ impl Role for Service {
             (0, _) => NodeStatus::new("Idle", "空闲", StatusKind::Idle),
             (_, 0) => NodeStatus::new("Busy", "处理中", StatusKind::Busy),
             (_, waiting) => {
-                NodeStatus { word: say!("{waiting} queued", "{waiting} 个排队中"), mood: StatusKind::Waiting }
+                NodeStatus { word: say!("{waiting} queued", "{waiting} 个排队中"), kind: StatusKind::Waiting }
             }
         }
     }
@@ -115,13 +115,13 @@ impl Role for Service {
 impl Service {
     fn accept(&mut self, caller: NodeId, call: &Call, turn: &mut Turn) {
         self.received = self.received.saturating_add(1);
-        let origin = Origin { caller, ticket: call.ticket };
-        let random = turn.draw("error", &[self.me.0.into(), call.ticket.click.into(), call.ticket.serial]);
+        let origin = Origin { caller, request_id: call.request_id };
+        let random = turn.draw("error", &[self.me.0.into(), call.request_id.click.into(), call.request_id.serial]);
         if one_of(random, 1_000) < u64::from(self.settings.errors) {
             return origin.respond(Response::Error, turn);
         }
         let size = self.pool_size();
-        let pool = &mut self.pools[self.pool_of(call.ticket.click)];
+        let pool = &mut self.pools[self.pool_of(call.request_id.click)];
         if pool.busy >= size && pool.waiting.len() >= self.settings.queue as usize {
             return origin.respond(Response::Overloaded, turn);
         }
@@ -145,12 +145,12 @@ impl Service {
     fn call(&mut self, mut job: Job, turn: &mut Turn) {
         let settings = self.settings;
         let now = turn.now();
-        let click = job.origin.ticket.click;
+        let click = job.origin.request_id.click;
         if job.is_late(now) {
             return self.finish(job, Response::Late, turn);
         }
-        let ticket = CallId { click, serial: self.next_serial };
-        if !self.breakers[self.breaker_of(click)].admits(ticket, now, settings.mistake == Mistake::CountRefusals) {
+        let request_id = CallId { click, serial: self.next_serial };
+        if !self.breakers[self.breaker_of(click)].admits(request_id, now, settings.mistake == Mistake::CountRefusals) {
             return self.finish(job, Response::BreakerOpen, turn);
         }
         if job.tries == 0 {
@@ -164,8 +164,8 @@ impl Service {
         let timeout = settings.timeout_for(callee);
         let wait = job.deadline.map_or(timeout, |deadline| timeout.min(deadline.since(now)));
         let deadline = Deadline::of(wait, &settings, turn);
-        turn.send(callee, Message::Call(Call { ticket, attempt: job.tries, deadline, parent: Some(job.origin) }));
-        self.calling.add(Timer::TimeOut, ticket, now.after(wait), job);
+        turn.send(callee, Message::Call(Call { request_id, attempt: job.tries, deadline, parent: Some(job.origin) }));
+        self.calling.add(Timer::TimeOut, request_id, now.after(wait), job);
     }
 
     /// Handles an attempt's response or timeout. A late response is discarded.
@@ -196,7 +196,7 @@ impl Service {
     }
 
     fn finish(&mut self, job: Job, response: Response, turn: &mut Turn) {
-        self.pools[self.pool_of(job.origin.ticket.click)].busy -= 1;
+        self.pools[self.pool_of(job.origin.request_id.click)].busy -= 1;
         job.origin.respond(response, turn);
     }
 

@@ -104,8 +104,7 @@ settings! {
             .named("Request rate (requests/s)", "请求速率（QPS）")
             .help("Open-loop load: requests keep arriving regardless of response time.", "开环负载：无论系统多慢，请求都照常到达。"),
         /// The number of requests.
-        #[doc(alias = "requests")]
-        clicks: u32 = number("clicks", 1..=1_000_000, 30)
+        requests: u32 = number("clicks", 1..=1_000_000, 30)
             .named("Requests", "请求总数")
             .help("With 10 or more requests, the run can be scaled up into a load test.", "请求数不少于 10 个时，可放大规模进行压测。"),
         is_random: bool = either("timing", const { &[
@@ -118,8 +117,7 @@ settings! {
                 "随机：请求间隔和数据库耗时都服从指数分布，即 M/M/1。",
             ),
         /// The request timeout.
-        #[doc(alias = "timeout")]
-        patience: Span = time("patience", Span::millis(10)..=DURATION_MAX, Span::seconds(4))
+        user_timeout: Span = time("patience", Span::millis(10)..=DURATION_MAX, Span::seconds(4))
             .named("Client timeout", "客户端超时")
             .help("How long a user waits for a response.", "用户等待响应的最长时间。"),
         errors: u32 = number("errors", 0..=1_000, 0)
@@ -304,7 +302,7 @@ impl Settings {
     }
 
     pub fn is_load(&self) -> bool {
-        self.clicks >= LOAD_REQUESTS_MIN && !self.is_sandbox
+        self.requests >= LOAD_REQUESTS_MIN && !self.is_sandbox
     }
 
     pub fn conflict(&self) -> Option<Text> {

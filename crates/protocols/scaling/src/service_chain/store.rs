@@ -33,8 +33,7 @@ pub struct Store {
     settings: Settings,
     pool: Pool<Query>,
     /// The injected fault.
-    #[doc(alias = "fault")]
-    pub trouble: Option<StoreFault>,
+    pub fault: Option<StoreFault>,
     /// Calls since it started.
     pub received: u32,
     /// For the state card only.
@@ -49,17 +48,17 @@ impl Role for Store {
     type Setup = Settings;
 
     fn start(settings: &Settings, _turn: &mut Turn) -> Self {
-        Store { settings: *settings, pool: Pool::new(1), trouble: None, received: 0, executed: 0 }
+        Store { settings: *settings, pool: Pool::new(1), fault: None, received: 0, executed: 0 }
     }
 
     fn receive(&mut self, caller: NodeId, message: &Message, turn: &mut Turn) {
         let Message::Call(call) = message else { return };
         self.received = self.received.saturating_add(1);
-        let origin = Origin { caller, ticket: call.ticket };
-        if self.trouble == Some(StoreFault::Failing) {
+        let origin = Origin { caller, request_id: call.request_id };
+        if self.fault == Some(StoreFault::Failing) {
             return origin.respond(Response::Error, turn);
         }
-        if (self.is_busy() || self.trouble.is_some()) && self.waiting() >= self.settings.queue {
+        if (self.is_busy() || self.fault.is_some()) && self.waiting() >= self.settings.queue {
             return origin.respond(Response::Overloaded, turn);
         }
         self.pool.waiting.push_back(Query { origin, deadline: call.deadline.map(|deadline| deadline.here(turn)) });
@@ -73,26 +72,26 @@ impl Role for Store {
                 self.executed = self.executed.saturating_add(1);
                 origin.respond(Response::Reply, turn);
             }
-            Timer::WellAgain => self.trouble = None,
-            Timer::Click(_) | Timer::TimeOut(_) | Timer::BackOff(_) => {}
+            Timer::WellAgain => self.fault = None,
+            Timer::Request(_) | Timer::TimeOut(_) | Timer::BackOff(_) => {}
         }
         self.begin_next(turn);
     }
 
-    fn intervene(&mut self, key: &str, arguments: &[u32], turn: &mut Turn) -> bool {
+    fn on_custom_fault(&mut self, key: &str, arguments: &[u32], turn: &mut Turn) -> bool {
         let (fault, millis) = match (key, arguments) {
             (STALL, &[millis]) => (StoreFault::Stalled, millis),
             (FAIL, &[millis]) => (StoreFault::Failing, millis),
             _ => return self.settings.is_sandbox && self.operate(key, turn),
         };
-        self.trouble = Some(fault);
+        self.fault = Some(fault);
         turn.set(Timer::WellAgain, Span::millis(millis.into()));
         self.begin_next(turn);
         true
     }
 
-    fn face(&self, _disk: &Diskless) -> NodeStatus {
-        match self.trouble {
+    fn status(&self, _disk: &Diskless) -> NodeStatus {
+        match self.fault {
             Some(StoreFault::Stalled) => NodeStatus::new("Stalled", "卡顿", StatusKind::Waiting),
             Some(StoreFault::Failing) => NodeStatus::new("Failing", "报错中", StatusKind::Waiting),
             None if self.is_busy() => NodeStatus::new("Busy", "处理中", StatusKind::Busy),
@@ -104,7 +103,7 @@ impl Role for Store {
 impl Store {
     /// A sandbox's stall has no timer, because playback would skip to its end.
     fn operate(&mut self, key: &str, turn: &mut Turn) -> bool {
-        self.trouble = match (key, self.trouble) {
+        self.fault = match (key, self.fault) {
             (BEGIN_STALL, None) => Some(StoreFault::Stalled),
             (END_STALL, Some(StoreFault::Stalled)) => None,
             _ => return false,
@@ -115,7 +114,7 @@ impl Store {
 
     /// Starts the oldest call whose deadline leaves the mean service time, and rejects older ones.
     fn begin_next(&mut self, turn: &mut Turn) {
-        if self.trouble == Some(StoreFault::Stalled) {
+        if self.fault == Some(StoreFault::Stalled) {
             return;
         }
         let mean = self.settings.service_time();
@@ -124,7 +123,7 @@ impl Store {
                 self.pool.finish(worker);
                 origin.respond(Response::Late, turn);
             } else {
-                let draw = turn.draw("service", &[origin.ticket.click.into(), origin.ticket.serial]);
+                let draw = turn.draw("service", &[origin.request_id.click.into(), origin.request_id.serial]);
                 turn.set(Timer::Done(origin), self.settings.around(mean).sample(draw));
             }
         }
@@ -136,8 +135,8 @@ impl Store {
 
     /// The numbers of the requests whose calls are in service, and in its queue.
     pub(super) fn requests(&self) -> [Vec<u32>; 2] {
-        let serving = self.pool.serving().map(|(_, query)| query.origin.ticket.click);
-        [serving.collect(), self.pool.waiting.iter().map(|query| query.origin.ticket.click).collect()]
+        let serving = self.pool.serving().map(|(_, query)| query.origin.request_id.click);
+        [serving.collect(), self.pool.waiting.iter().map(|query| query.origin.request_id.click).collect()]
     }
 
     /// Calls in its queue.

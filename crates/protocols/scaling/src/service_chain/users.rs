@@ -23,8 +23,7 @@ pub struct Users {
     /// The start time of each pending request.
     awaited: TimerQueue<LocalTime>,
     /// The number of requests.
-    #[doc(alias = "requests")]
-    pub clicks: u32,
+    pub requests: u32,
     pub answered: u32,
     /// The latest failed request.
     pub failed: Option<u32>,
@@ -52,12 +51,12 @@ impl Role for Users {
     fn start(settings: &Settings, turn: &mut Turn) -> Self {
         // The load doesn't start again after a crash.
         if turn.now() == LocalTime::default() && !settings.is_sandbox {
-            turn.set(Timer::Click(1), FIRST_REQUEST);
+            turn.set(Timer::Request(1), FIRST_REQUEST);
         }
         Users {
             settings: *settings,
             awaited: TimerQueue::new(),
-            clicks: 0,
+            requests: 0,
             answered: 0,
             failed: None,
             failures: 0,
@@ -77,33 +76,33 @@ impl Role for Users {
 
     fn fire(&mut self, timer: &Timer, turn: &mut Turn) {
         match *timer {
-            Timer::Click(click) => self.send_request(click, turn),
+            Timer::Request(click) => self.send_request(click, turn),
             Timer::TimeOut(request_id) => self.complete(request_id, false),
             Timer::BackOff(_) | Timer::Done(_) | Timer::WellAgain => {}
         }
         self.awaited.arm(turn);
     }
 
-    fn intervene(&mut self, key: &str, _arguments: &[u32], turn: &mut Turn) -> bool {
+    fn on_custom_fault(&mut self, key: &str, _arguments: &[u32], turn: &mut Turn) -> bool {
         let count = match key {
-            _ if !self.settings.is_sandbox || self.skipped + self.clicks < self.traffic_ends => return false,
+            _ if !self.settings.is_sandbox || self.skipped + self.requests < self.traffic_ends => return false,
             REQUEST => 1,
             BURST => BURST_SIZE,
             TRAFFIC => {
-                self.traffic_ends = self.skipped + self.clicks + self.settings.clicks;
+                self.traffic_ends = self.skipped + self.requests + self.settings.requests;
                 1
             }
             _ => return false,
         };
 
         for _ in 0..count {
-            self.send_request(self.skipped + self.clicks + 1, turn);
+            self.send_request(self.skipped + self.requests + 1, turn);
         }
         self.awaited.arm(turn);
         true
     }
 
-    fn face(&self, _disk: &Diskless) -> NodeStatus {
+    fn status(&self, _disk: &Diskless) -> NodeStatus {
         match (self.awaited.is_empty(), self.failures & 1 == 1) {
             (false, _) => NodeStatus::new("Waiting", "等待中", StatusKind::Waiting),
             (true, true) => NodeStatus::new("Failed", "失败", StatusKind::Idle),
@@ -116,14 +115,14 @@ impl Role for Users {
 impl Users {
     fn send_request(&mut self, click: u32, turn: &mut Turn) {
         let settings = self.settings;
-        self.clicks = click - self.skipped;
-        let ticket = CallId { click, serial: 0 };
-        let deadline = Deadline::of(settings.patience, &settings, turn);
-        turn.send(FIRST_SERVICE, Message::Call(Call { ticket, attempt: 1, deadline, parent: None }));
-        self.awaited.add(Timer::TimeOut, ticket, turn.now().after(settings.patience), turn.now());
-        if click < if settings.is_sandbox { self.traffic_ends } else { settings.clicks } {
+        self.requests = click - self.skipped;
+        let request_id = CallId { click, serial: 0 };
+        let deadline = Deadline::of(settings.user_timeout, &settings, turn);
+        turn.send(FIRST_SERVICE, Message::Call(Call { request_id, attempt: 1, deadline, parent: None }));
+        self.awaited.add(Timer::TimeOut, request_id, turn.now().after(settings.user_timeout), turn.now());
+        if click < if settings.is_sandbox { self.traffic_ends } else { settings.requests } {
             let gap = settings.around(settings.think_time()).sample(turn.draw("click", &[click.into()]));
-            turn.set(Timer::Click(click + 1), gap);
+            turn.set(Timer::Request(click + 1), gap);
         }
     }
 

@@ -23,7 +23,7 @@ pub(super) fn queued_calls(trace: &Trace, topology: &Topology) -> u64 {
         let steps = trace.steps_of(*event);
         let (node, StepKind::Deliver(message)) = (steps[0].node, steps[0].kind) else { return false };
         // A fault can stop the handler before it sends anything.
-        let is_interrupted = event + 1 < events && matches!(trace.event(event + 1).kind, StepKind::Strike(_));
+        let is_interrupted = event + 1 < events && matches!(trace.event(event + 1).kind, StepKind::Inject(_));
         node != USERS
             && !is_database(node, topology)
             && !is_interrupted

@@ -34,7 +34,7 @@ pub(super) fn cards(context: &EventContext, world: &World, settings: &Settings) 
             let card = if is_store { Card::new(Icon::Database) } else { issuer_card(Icon::Database, node, &recent) };
             let next = database.map(Database::next).or(disk.next());
             let card = card.optional(Text::new("next ID", "下一个 ID"), next.map(literal));
-            match settings.way {
+            match settings.strategy {
                 Strategy::Steps => card.field(Text::new("step", "步长"), literal(settings.increment)),
                 _ => card,
             }

@@ -137,7 +137,7 @@ impl Role for Client {
         }
     }
 
-    fn intervene(&mut self, key: &str, arguments: &[u32], turn: &mut Turn<Client>) -> bool {
+    fn on_custom_fault(&mut self, key: &str, arguments: &[u32], turn: &mut Turn<Client>) -> bool {
         let generators = self.settings.generator_count();
         match (key, arguments) {
             _ if !self.settings.is_sandbox => return false,
@@ -154,7 +154,7 @@ impl Role for Client {
         true
     }
 
-    fn face(&self, _disk: &Diskless) -> NodeStatus {
+    fn status(&self, _disk: &Diskless) -> NodeStatus {
         if self.open.is_empty() {
             NodeStatus::new("Idle", "空闲", StatusKind::Idle)
         } else {

@@ -88,7 +88,7 @@ impl Role for Database {
         }
     }
 
-    fn face(&self, _disk: &Disk) -> NodeStatus {
+    fn status(&self, _disk: &Disk) -> NodeStatus {
         NodeStatus::new("Ready", "就绪", StatusKind::Idle)
     }
 }

@@ -182,7 +182,7 @@ impl Role for Generator {
         let stage = Stage::Registering;
         let queue = VecDeque::new();
         let mut generator = Generator { settings, stage, queue, wait: None, latest: None, reported: None };
-        match settings.way {
+        match settings.strategy {
             Strategy::Leaf => {
                 turn.send_connected(settings.store(), Message::Register { time: Millisecond::of(turn.wall()) })
             }
@@ -220,7 +220,7 @@ impl Role for Generator {
         }
     }
 
-    fn face(&self, _disk: &Disk) -> NodeStatus {
+    fn status(&self, _disk: &Disk) -> NodeStatus {
         match (&self.stage, self.wait) {
             (Stage::Registering, _) => NodeStatus::new("Registering", "注册中", StatusKind::Waiting),
             (Stage::StartFailed, _) => NodeStatus::new("Failed", "启动失败", StatusKind::Decided(Outcome::Abort)),

@@ -70,15 +70,15 @@ impl Definition for UniqueIds {
     const PROPERTIES: &'static [Property] = properties::PROPERTIES;
     const SERVICE_PROPERTIES: &'static [&'static str] = &["in-time", "even"];
     const NATURAL_LIMITS: &'static [&'static str] = &["per-millisecond"];
-    const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
+    const SCENARIOS: &'static [ScenarioSpec] = scenarios::ENTRIES;
     const OPERATIONS: &'static [CustomFault] = operations::OPERATIONS;
     const SANDBOXES: &'static [Sandbox] = scenarios::SANDBOXES;
     const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
 
-    fn is_judged(settings: &Settings, property: &Property) -> bool {
+    fn is_checked(settings: &Settings, property: &Property) -> bool {
         match property.id {
             id if id == property::ORDERED.id => settings.generator_count() > 1,
-            id if id == property::ROUGHLY_ORDERED.id => settings.way.reads_clock(),
+            id if id == property::ROUGHLY_ORDERED.id => settings.strategy.reads_clock(),
             id if id == property::EVEN.id => settings.fills_shards(),
             id if id == property::EXACT.id => settings.format != Format::Integer,
             id if id == property::DISCREET.id => settings.has_competitor && !settings.is_sandbox,
@@ -98,7 +98,7 @@ impl Definition for UniqueIds {
         for (index, name) in (0..settings.generator_count()).zip(["g1", "g2", "g3", "g4"]) {
             let title = Text::new("Generator", "发号器");
             let position = Position::Service(1 + index);
-            nodes.push(match settings.way {
+            nodes.push(match settings.strategy {
                 Strategy::Snowflake | Strategy::Leaf => {
                     node::<Generator>(name, title, position, FSYNC, &(*settings, index))
                 }
@@ -108,10 +108,10 @@ impl Definition for UniqueIds {
                 Strategy::Random => node::<RandomGenerator>(name, title, position, FSYNC, &()),
             });
         }
-        if settings.way == Strategy::Segments {
+        if settings.strategy == Strategy::Segments {
             nodes.push(database("db", Position::Store, Counter::FROM_ONE));
         }
-        if settings.way == Strategy::Leaf {
+        if settings.strategy == Strategy::Leaf {
             nodes.push(node::<Registry>("zk", Text::new("Registry", "注册中心"), Position::Store, FSYNC, &()));
         }
         Topology::of(nodes, Distribution::Fixed(LATENCY), LATENCY)

@@ -14,7 +14,7 @@ use faultline_protocol::prelude::*;
 pub(super) fn narrate(context: &EventContext) -> Option<Text> {
     let is_operation =
         context.runs::<Client>().is_some_and(|(client, _)| client.settings.is_sandbox) && context.sends("next");
-    if matches!(context.step().kind, StepKind::Lose(..) | StepKind::Strike(_) | StepKind::Heal(_)) && !is_operation {
+    if matches!(context.step().kind, StepKind::Lose(..) | StepKind::Inject(_) | StepKind::Heal(_)) && !is_operation {
         return None;
     }
     let here = &context.display_name(context.step().node);
@@ -166,7 +166,7 @@ fn at_generator(context: &EventContext, here: &Text) -> Option<Text> {
         let index = step.node.0 - settings.generator(0).0;
         let worker = configured_worker(settings, index);
         let [a, b, c, d] = ADDRESSES[usize::from(index)];
-        return Some(match (settings.way, settings.mistake, disk.limit) {
+        return Some(match (settings.strategy, settings.mistake, disk.limit) {
             (Strategy::Leaf, ..) => {
                 say!("{here} starts and requests its worker ID", "{here:#} 启动，向注册中心申请机器号")
             }

@@ -45,12 +45,12 @@ fn latest(node: NodeId, all: &[IssuedId], settings: &Settings) -> Mailbox {
             1 => (say!("order {request}", "订单 {request}"), StatusKind::Idle),
             _ => (say!("order {request}, duplicate", "订单 {request}，重复"), StatusKind::Decided(Outcome::Abort)),
         };
-        QueuedMessage { name: id.short(), state, mood: kind }
+        QueuedMessage { name: id.short(), state, kind }
     };
     let mut letters: Vec<QueuedMessage> =
         all.iter().rev().filter(|id| id.by == node).take(IDS_SHOWN).map(letter).collect();
     letters.reverse();
-    let name = if settings.way.reads_clock() {
+    let name = if settings.strategy.reads_clock() {
         Text::new("Latest IDs (ms·worker·sequence)", "最近的 ID（毫秒·机器号·序列号）")
     } else {
         Text::new("Latest IDs", "最近的 ID")
@@ -67,7 +67,7 @@ fn shards(all: &[IssuedId], settings: &Settings) -> Mailbox {
     let letter = |(shard, &count): (usize, &u32)| QueuedMessage {
         name: format!("{shard}"),
         state: say!("IDs: {count}", "{count} 个"),
-        mood: if count * shards > 2 * spread.total { StatusKind::Holding } else { StatusKind::Idle },
+        kind: if count * shards > 2 * spread.total { StatusKind::Holding } else { StatusKind::Idle },
     };
     let name = if shards as usize > SHARDS_SHOWN {
         say!("First few shards (ID mod {shards})", "前几个分片（ID 对 {shards} 取模）")

@@ -30,7 +30,7 @@ impl Role for RandomGenerator {
         turn.send(from, Message::Issued { request, id: Id::Random(with_version, with_variant) });
     }
 
-    fn face(&self, _disk: &Diskless) -> NodeStatus {
+    fn status(&self, _disk: &Diskless) -> NodeStatus {
         NodeStatus::new("Ready", "就绪", StatusKind::Idle)
     }
 }

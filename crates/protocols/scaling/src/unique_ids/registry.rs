@@ -76,7 +76,7 @@ impl Role for Registry {
         }
     }
 
-    fn face(&self, _disk: &Registrations) -> NodeStatus {
+    fn status(&self, _disk: &Registrations) -> NodeStatus {
         NodeStatus::new("Ready", "就绪", StatusKind::Idle)
     }
 }

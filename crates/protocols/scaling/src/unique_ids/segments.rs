@@ -137,7 +137,7 @@ impl Role for SegmentGenerator {
         refuse(self.stop_waiting(turn), turn);
     }
 
-    fn face(&self, _disk: &Diskless) -> NodeStatus {
+    fn status(&self, _disk: &Diskless) -> NodeStatus {
         if self.queue.is_empty() {
             NodeStatus::new("Ready", "就绪", StatusKind::Idle)
         } else {

@@ -13,8 +13,7 @@ pub const SEGMENT_MAX: u32 = 1_000_000;
 settings! {
     pub struct Settings {
         /// The strategy.
-        #[doc(alias = "strategy")]
-        way: Strategy = choice("way")
+        strategy: Strategy = choice("way")
             .named("Strategy", "发号方案")
             .help("How IDs are generated.", "ID 的生成方式。"),
         generators: u8 = number("generators", 1..=4, 3)
@@ -155,7 +154,7 @@ pub enum Mistake {
 /// The client comes first, then the generators, then the segments' database or Leaf's registry.
 impl Settings {
     pub fn generator_count(&self) -> u8 {
-        if self.way == Strategy::Sequence { 1 } else { self.generators }
+        if self.strategy == Strategy::Sequence { 1 } else { self.generators }
     }
 
     pub fn generator(&self, index: u8) -> NodeId {
@@ -179,12 +178,12 @@ impl Settings {
     /// Whether the parameter can affect a run, given the others.
     pub(super) fn applies(&self, key: &str) -> bool {
         match key {
-            "generators" => self.way != Strategy::Sequence,
-            "last-time" | "per-millisecond" => self.way.reads_clock(),
-            "mistake" if self.is_sandbox => self.way.reads_clock(),
-            "start-check" => self.way == Strategy::Leaf,
-            "segment" => self.way == Strategy::Segments,
-            "increment" => self.way == Strategy::Steps,
+            "generators" => self.strategy != Strategy::Sequence,
+            "last-time" | "per-millisecond" => self.strategy.reads_clock(),
+            "mistake" if self.is_sandbox => self.strategy.reads_clock(),
+            "start-check" => self.strategy == Strategy::Leaf,
+            "segment" => self.strategy == Strategy::Segments,
+            "increment" => self.strategy == Strategy::Steps,
             _ => true,
         }
     }

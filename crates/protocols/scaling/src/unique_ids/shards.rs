@@ -48,9 +48,9 @@ impl Spread {
 /// The sequence alone then selects the shard. Of the k IDs in one millisecond, ⌈k / n⌉ go to shard 0, and k is Poisson
 /// with mean λ. The share is E⌈k / n⌉ / λ, or (1 − exp(−λ)) / λ at low rates.
 pub fn expected_fullest(settings: &Settings) -> Option<u64> {
-    let Settings { way, is_poisson, shards, sequences, every, .. } = *settings;
+    let Settings { strategy, is_poisson, shards, sequences, every, .. } = *settings;
     // Far above 100 IDs per millisecond, the sequence overflows.
-    let applies = way == Strategy::Snowflake && is_poisson && sequences == SEQUENCES && every >= Span::micros(10);
+    let applies = strategy == Strategy::Snowflake && is_poisson && sequences == SEQUENCES && every >= Span::micros(10);
     if !applies || !shards.is_power_of_two() || !settings.fills_shards() {
         return None;
     }

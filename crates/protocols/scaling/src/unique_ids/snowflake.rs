@@ -122,9 +122,9 @@ impl Snowflake {
     /// Resumes the blocked call, or starts a new one. `draw` is 64 random bits.
     pub fn next(&mut self, now: Millisecond, draw: u64) -> Next {
         let call = std::mem::replace(&mut self.call, Call::Begins);
-        let Settings { way, sequences, mistake, .. } = self.settings;
+        let Settings { strategy, sequences, mistake, .. } = self.settings;
         if now > self.last.time {
-            let starts_below = if way == Strategy::Leaf { LEAF_STARTS_BELOW.min(sequences) } else { 1 };
+            let starts_below = if strategy == Strategy::Leaf { LEAF_STARTS_BELOW.min(sequences) } else { 1 };
             self.last = IdFields { time: now, sequence: (draw % u64::from(starts_below)) as u32, ..self.last };
             return Next::Id(self.last);
         }
@@ -141,7 +141,7 @@ impl Snowflake {
     }
 
     fn on_rollback(&mut self, by: Span, call: Call) -> Next {
-        if self.settings.way == Strategy::Leaf && by <= Span::millis(LEAF_WAITS_UP_TO) && call == Call::Begins {
+        if self.settings.strategy == Strategy::Leaf && by <= Span::millis(LEAF_WAITS_UP_TO) && call == Call::Begins {
             self.call = Call::HasSlept;
             return Next::Sleep(by.times(2));
         }

@@ -68,7 +68,7 @@ impl Balancer {
             return;
         };
         *self.sent.entry(server).or_default() += 1;
-        turn.send_connected(self.settings.server(server), Message::Ask(request.clone()));
+        turn.send_connected(self.settings.server(server), Message::Request(request.clone()));
         self.awaited.insert(number, InFlight { browser, request, server });
     }
 
@@ -92,7 +92,7 @@ impl Balancer {
 
 fn fail(browser: NodeId, number: u32, turn: &mut Turn) {
     let response = HttpResponse { number, page: Page::Error, cookie: SetCookie::Keep, keeps: false };
-    turn.send_connected(browser, Message::Answer(response));
+    turn.send_connected(browser, Message::Response(response));
 }
 
 fn fleet(members: &[u8]) -> Fleet {
@@ -122,14 +122,14 @@ impl Role for Balancer {
     fn receive(&mut self, from: NodeId, message: &Message, turn: &mut Turn) {
         let server = self.settings.server_index(from);
         match (message, server) {
-            (Message::Ask(request), None) => self.dispatch(from, request.clone(), turn),
-            (Message::Answer(response), Some(server)) => {
+            (Message::Request(request), None) => self.dispatch(from, request.clone(), turn),
+            (Message::Response(response), Some(server)) => {
                 let is_from_server = |awaited: &&InFlight| awaited.server == server;
                 if let Some(browser) =
                     self.awaited.get(&response.number).filter(is_from_server).map(|awaited| awaited.browser)
                 {
                     self.awaited.remove(&response.number);
-                    turn.send_connected(browser, Message::Answer(response.clone()));
+                    turn.send_connected(browser, Message::Response(response.clone()));
                 }
             }
             (Message::Join, Some(server)) => self.set_available(server, true),
@@ -160,9 +160,9 @@ impl Role for Balancer {
         }
     }
 
-    fn face(&self, _disk: &Diskless) -> NodeStatus {
+    fn status(&self, _disk: &Diskless) -> NodeStatus {
         if self.fleet.available().next().is_none() {
-            return NodeStatus { word: Text::new("No servers", "无可用节点"), mood: StatusKind::Waiting };
+            return NodeStatus { word: Text::new("No servers", "无可用节点"), kind: StatusKind::Waiting };
         }
         NodeStatus::new("Up", "正常", if self.awaited.is_empty() { StatusKind::Idle } else { StatusKind::Busy })
     }

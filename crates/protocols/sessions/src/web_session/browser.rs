@@ -142,7 +142,7 @@ impl Browser {
 
         let logs_out = self.settings.log_out != LogOut::Never;
         let is_out = matches!(self.login_state, LoginState::LoggedOut);
-        !self.lost_its_memory && self.requests >= self.settings.clicks && (is_out || !logs_out)
+        !self.lost_its_memory && self.requests >= self.settings.requests && (is_out || !logs_out)
     }
 
     /// Whether a sandbox's browser sent this request before it restarted.
@@ -190,7 +190,10 @@ impl Browser {
 
     fn send(&self, number: u32, cookie: Option<Cookie>, action: Action, turn: &mut Turn) {
         let address = self.address();
-        turn.send_connected(self.settings.balancer(), Message::Ask(HttpRequest { number, address, cookie, action }));
+        turn.send_connected(
+            self.settings.balancer(),
+            Message::Request(HttpRequest { number, address, cookie, action }),
+        );
     }
 
     fn log_in(&mut self, turn: &mut Turn) {
@@ -211,7 +214,8 @@ impl Browser {
             let item = (click.saturating_sub(1) as u8).wrapping_mul(2) + tab;
             self.request(Action::Add { attribute, item }, turn);
         }
-        if click >= self.settings.clicks && self.settings.log_out == LogOut::WhileLoading && !self.settings.is_sandbox {
+        if click >= self.settings.requests && self.settings.log_out == LogOut::WhileLoading && !self.settings.is_sandbox
+        {
             self.log_out(turn);
         }
     }
@@ -285,7 +289,7 @@ impl Browser {
 
     /// Schedules the next action once all tabs have loaded.
     fn schedule_next_click(&self, turn: &mut Turn) {
-        let continues = self.requests < self.settings.clicks || self.settings.log_out != LogOut::Never;
+        let continues = self.requests < self.settings.requests || self.settings.log_out != LogOut::Never;
         if self.awaited.is_empty() && continues && matches!(self.login_state, LoginState::LoggedIn { .. }) {
             turn.set(Click(self.requests + 1), self.settings.think);
         }
@@ -307,7 +311,7 @@ impl Browser {
         let session = Session::of(self.user % self.settings.users + 1);
         let expires = turn.wall().after(self.settings.time_out);
         let bytes = Token::bytes(&session, self.settings.item_bytes);
-        let holds = match self.settings.keeping {
+        let holds = match self.settings.storage {
             Storage::Token => Holds::Token(Token { id: SessionId(0), session, key: None, expires, bytes }),
             _ => Holds::Identifier(SessionId(0)),
         };
@@ -354,7 +358,7 @@ impl Role for Browser {
     }
 
     fn receive(&mut self, _from: NodeId, message: &Message, turn: &mut Turn) {
-        if let Message::Answer(response) = message
+        if let Message::Response(response) = message
             && !self.has_forgotten(response.number)
         {
             self.on_response(response, turn);
@@ -364,7 +368,7 @@ impl Role for Browser {
     fn fire(&mut self, Click(click): &Click, turn: &mut Turn) {
         match *click {
             0 => self.log_in(turn),
-            click if click > self.settings.clicks => self.log_out(turn),
+            click if click > self.settings.requests => self.log_out(turn),
             click => self.click(click, turn),
         }
     }
@@ -382,7 +386,7 @@ impl Role for Browser {
     }
 
     /// `roam` changes the IP address, `replay` reuses the last cookie, and `forge` sends a forged one.
-    fn intervene(&mut self, key: &str, _arguments: &[u32], turn: &mut Turn) -> bool {
+    fn on_custom_fault(&mut self, key: &str, _arguments: &[u32], turn: &mut Turn) -> bool {
         match key {
             "roam" => {
                 self.moves += 1;
@@ -400,24 +404,24 @@ impl Role for Browser {
         }
     }
 
-    fn face(&self, _disk: &Diskless) -> NodeStatus {
+    fn status(&self, _disk: &Diskless) -> NodeStatus {
         match self.login_state {
             _ if self.lost_its_memory => {
-                NodeStatus { word: Text::new("Restarted", "已重启"), mood: StatusKind::Idle }
+                NodeStatus { word: Text::new("Restarted", "已重启"), kind: StatusKind::Idle }
             }
             _ if !self.awaited.is_empty() => {
-                NodeStatus { word: Text::new("Loading", "加载中"), mood: StatusKind::Waiting }
+                NodeStatus { word: Text::new("Loading", "加载中"), kind: StatusKind::Waiting }
             }
             _ if self.shows_error() => NodeStatus {
                 word: Text::new("Got an error", "看到错误页"),
-                mood: StatusKind::Decided(Outcome::Abort),
+                kind: StatusKind::Decided(Outcome::Abort),
             },
             LoginState::LoggedIn { .. } => {
-                NodeStatus { word: Text::new("Logged in", "已登录"), mood: StatusKind::Holding }
+                NodeStatus { word: Text::new("Logged in", "已登录"), kind: StatusKind::Holding }
             }
-            LoginState::LoggedOut => NodeStatus { word: Text::new("Logged out", "已登出"), mood: StatusKind::Idle },
+            LoginState::LoggedOut => NodeStatus { word: Text::new("Logged out", "已登出"), kind: StatusKind::Idle },
             LoginState::LoggingIn | LoginState::LoggingOut => {
-                NodeStatus { word: Text::new("Logged out", "未登录"), mood: StatusKind::Idle }
+                NodeStatus { word: Text::new("Logged out", "未登录"), kind: StatusKind::Idle }
             }
         }
     }

@@ -21,7 +21,7 @@ pub(super) fn cards(context: &EventContext, settings: &Settings) -> Vec<Card> {
         } else if let Some((balancer, _)) = view.node::<Balancer>(node) {
             routing(view, balancer, settings)
         } else if let Some((server, disk)) = view.node::<Server>(node) {
-            match settings.keeping {
+            match settings.storage {
                 Storage::Token => signer(server.map_or(*disk, Server::keys)),
                 Storage::Container | Storage::Above if !settings.local_copy => {
                     Card::new(Icon::Server).field(SESSIONS, Text::new("in Redis", "存于 Redis"))
@@ -168,10 +168,10 @@ fn memory(view: &View, server: Option<&Server>, settings: &Settings) -> Card {
     let kept = || server.into_iter().flat_map(Server::sessions);
     let sessions: Vec<(SessionId, Session)> = kept().map(|(id, kept)| (id, kept.session)).collect();
     let card = holder(view, Icon::Server, &sessions, settings);
-    if settings.keeping != Storage::Backup {
+    if settings.storage != Storage::Backup {
         return card;
     }
-    let backups = kept().filter(|(_, kept)| matches!(kept.part, ReplicaRole::Backup { .. }));
+    let backups = kept().filter(|(_, kept)| matches!(kept.role, ReplicaRole::Backup { .. }));
     card.optional(
         Text::new("as backup", "备份会话"),
         users(view, &mut backups.map(|(_, kept)| kept.session.user), settings),
@@ -183,7 +183,7 @@ fn store(view: &View, node: NodeId, settings: &Settings) -> Option<Card> {
     let keys = store.map_or(disk.keys(), Store::keys);
     let now = clock(view, node).wall(view.step.at);
     let live = || keys.all().filter(|(key, _)| keys.get(key, now).is_some());
-    if settings.keeping == Storage::Token {
+    if settings.storage == Storage::Token {
         let count = live().filter(|(key, _)| key.starts_with(DENIED)).count();
         let label = say!("revoked tokens: {count}", "已吊销 {count} 个令牌");
         let band = (count > 0).then(|| Band::new(BandKind::Value, label, Text::new("revoked", "已吊销")));

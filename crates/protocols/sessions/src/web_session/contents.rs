@@ -18,13 +18,13 @@ pub(super) fn of(context: &EventContext, world: &World, settings: &Settings) -> 
     let mut sections: Vec<Section> = view.all().map(|(node, browser)| cookie(node, browser)).collect();
 
     for (node, server) in view.all::<Server>() {
-        let kept = server.into_iter().flat_map(Server::sessions).map(|(id, kept)| match kept.part {
-            ReplicaRole::Backup { .. } if settings.keeping == Storage::Backup => {
+        let kept = server.into_iter().flat_map(Server::sessions).map(|(id, kept)| match kept.role {
+            ReplicaRole::Backup { .. } if settings.storage == Storage::Backup => {
                 Item::new(named(id), Text::new("backup", "备份"), Mark::Finished)
             }
             _ => session(id, kept.session),
         });
-        sections.push(match settings.keeping {
+        sections.push(match settings.storage {
             Storage::Token => Section::record(node, Text::new("stateless", "无状态"), Vec::new()),
             Storage::Container | Storage::Above if settings.local_copy => {
                 table(node, Text::new("local cache", "本地缓存"), kept.collect())

@@ -12,13 +12,13 @@ use faultline_sim::trace::Message as Sent;
 
 pub(super) fn label(message: &Sent, context: &EventContext, settings: &Settings) -> Option<MessageLabel> {
     Some(match message.payload.get::<Message>()? {
-        Message::Ask(http_request) => request(context, http_request, settings),
-        Message::Answer(answer) => response(context, answer, settings),
+        Message::Request(http_request) => request(context, http_request, settings),
+        Message::Response(answer) => response(context, answer, settings),
         Message::Join => MessageLabel::of(Text::new("join pool", "加入集群")),
         Message::Leave => MessageLabel::of(Text::new("leave pool", "摘除流量")),
         Message::Peer(message) => peer(message, context),
-        Message::Store(Redis::Ask { command, .. }) => store_command(command)?,
-        Message::Store(Redis::Answer { reply, .. }) => store_reply(reply, context),
+        Message::Store(Redis::Request { command, .. }) => store_command(command)?,
+        Message::Store(Redis::Response { reply, .. }) => store_reply(reply, context),
         Message::Store(_) => return None,
     })
 }
@@ -141,7 +141,7 @@ fn store_command(command: &Command) -> Option<MessageLabel> {
 
 fn store_reply(reply: &Reply, context: &EventContext) -> MessageLabel {
     let is_lookup =
-        matches!(context.delivered(), Some(Message::Store(Redis::Ask { command: Command::Exists { .. }, .. })));
+        matches!(context.delivered(), Some(Message::Store(Redis::Request { command: Command::Exists { .. }, .. })));
     match reply {
         Reply::Text(text) => stored(Session::read(text)),
         Reply::Fields(fields) => match Session::from_fields(fields) {

@@ -104,7 +104,7 @@ impl Counts {
                     }
                 }
                 StepKind::Disconnected(_) => counts.end_waits(step.node, step.at),
-                StepKind::Strike(fault) => {
+                StepKind::Inject(fault) => {
                     let ends = matches!(
                         faults.get(usize::from(fault)),
                         Some(Fault::Crash { .. } | Fault::PowerLoss { .. } | Fault::Restart { .. })
@@ -122,10 +122,10 @@ impl Counts {
 
     fn sent(&mut self, topology: &Topology, from: NodeId, to: NodeId, message: &Message, at: Instant) {
         match message {
-            Message::Ask(request) if is_from_user(topology, from) && !is_foreign(request.number) => {
+            Message::Request(request) if is_from_user(topology, from) && !is_foreign(request.number) => {
                 self.record_request(from, request, at)
             }
-            Message::Answer(HttpResponse { page, keeps, .. }) if is_server(topology, from) => match page {
+            Message::Response(HttpResponse { page, keeps, .. }) if is_server(topology, from) => match page {
                 Page::Shows { id, .. } if *keeps => self.add_replica(from, *id),
                 Page::Goodbye { id } => {
                     self.replicas.remove(&(from, *id));
@@ -157,7 +157,7 @@ impl Counts {
 
     fn delivered(&mut self, topology: &Topology, to: NodeId, message: &Message, at: Instant) {
         match message {
-            Message::Answer(response) if is_from_user(topology, to) => {
+            Message::Response(response) if is_from_user(topology, to) => {
                 // Responses to an attacker's requests are not counted.
                 let Some((_, from)) = self.sent.remove(&response.number) else { return };
                 self.waits.push(Interval { from, to: Some(at) });

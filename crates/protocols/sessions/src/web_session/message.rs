@@ -116,12 +116,10 @@ pub enum Peer {
 pub enum Message {
     /// A request.
     #[inner]
-    #[doc(alias = "Request")]
-    Ask(HttpRequest),
+    Request(HttpRequest),
     /// The response.
     #[inner]
-    #[doc(alias = "Response")]
-    Answer(HttpResponse),
+    Response(HttpResponse),
     /// The server is ready for requests.
     #[request("join", "加入", "服务器已就绪，可以接收请求。")]
     Join,

@@ -10,7 +10,7 @@ use super::settings::{Settings, Storage};
 use faultline_protocol::prelude::*;
 
 pub(super) fn panels(view: &View, world: &World, settings: &Settings) -> Vec<Panel> {
-    let mut boxes: Vec<Mailbox> = match settings.keeping {
+    let mut boxes: Vec<Mailbox> = match settings.storage {
         Storage::Token => (1..=settings.users).map(|user| cookie(view, world, settings, user)).collect(),
         Storage::Container | Storage::Above if !settings.local_copy => Vec::new(),
         _ => settings.server_indices().map(|index| memory(view, world, settings, index)).collect(),
@@ -23,7 +23,7 @@ pub(super) fn panels(view: &View, world: &World, settings: &Settings) -> Vec<Pan
 /// A session's row: its owner and item count, followed by `what`.
 fn queued_message(name: String, user: &Text, session: Session, what: &Text, kind: StatusKind) -> QueuedMessage {
     let items = items(session.contents.count());
-    QueuedMessage { name, state: say!("{user}, {items}{what}", "{user:#}，{items:#}{what:#}"), mood: kind }
+    QueuedMessage { name, state: say!("{user}, {items}{what}", "{user:#}，{items:#}{what:#}"), kind }
 }
 
 /// A user's cookie, if it holds the session.
@@ -53,7 +53,7 @@ fn memory(view: &View, world: &World, settings: &Settings, index: u8) -> Mailbox
     let node = settings.server(index);
     let server = look::<Server>(&*world.nodes()[node.index()]).and_then(|(server, _)| server);
     let letters = server.into_iter().flat_map(Server::sessions).map(|(id, kept)| {
-        let (what, kind) = match (settings.keeping, kept.part) {
+        let (what, kind) = match (settings.storage, kept.role) {
             (Storage::Backup, ReplicaRole::Primary { .. }) => (Text::new(", primary", "，主副本"), StatusKind::Holding),
             (Storage::Backup, ReplicaRole::Backup { .. }) => (Text::new(", backup", "，备份"), StatusKind::Idle),
             (Storage::Container, _) => (Text::new(", local cache", "，本地缓存"), StatusKind::Idle),
@@ -72,7 +72,7 @@ fn store(view: &View, world: &World, settings: &Settings, node: NodeId) -> Optio
         _ if key.starts_with(DENIED) => QueuedMessage {
             name: key[DENIED.len()..].to_owned(),
             state: Text::new("revoked", "已吊销"),
-            mood: StatusKind::Decided(Outcome::Abort),
+            kind: StatusKind::Decided(Outcome::Abort),
         },
         Some(session) => queued_message(
             key.rsplit(':').next().unwrap_or("").to_owned(),
@@ -84,7 +84,7 @@ fn store(view: &View, world: &World, settings: &Settings, node: NodeId) -> Optio
         None => QueuedMessage {
             name: key.to_string(),
             state: Text::new("partial session", "只剩部分字段"),
-            mood: StatusKind::Idle,
+            kind: StatusKind::Idle,
         },
     });
     Some(Mailbox { node, name: Text::new("Redis", "Redis"), letters: letters.collect() })

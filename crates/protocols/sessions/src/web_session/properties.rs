@@ -80,7 +80,7 @@ fn browser<'a>(view: &View<'a>, node: NodeId) -> Option<&'a Browser> {
 fn request<'a>(view: &View<'a>) -> Option<(&'a Browser, &'a HttpRequest)> {
     let message = view.sent()?;
     match message.payload.get::<Message>()? {
-        Message::Ask(request) => Some((browser(view, message.name.from)?, request)),
+        Message::Request(request) => Some((browser(view, message.name.from)?, request)),
         _ => None,
     }
 }
@@ -89,7 +89,7 @@ fn request<'a>(view: &View<'a>) -> Option<(&'a Browser, &'a HttpRequest)> {
 fn response<'a>(view: &View<'a>) -> Option<(&'a Browser, &'a HttpResponse)> {
     let message = view.delivered()?;
     match message.payload.get::<Message>()? {
-        Message::Answer(response) => Some((browser(view, view.step.node)?, response)),
+        Message::Response(response) => Some((browser(view, view.step.node)?, response)),
         _ => None,
     }
 }
@@ -169,7 +169,7 @@ fn replicas(view: &View, settings: &Settings, browser: &Browser, id: SessionId) 
             Some((Some(settings.server(index)), kept.session))
         })
     };
-    match settings.keeping {
+    match settings.storage {
         Storage::Memory | Storage::AllToAll | Storage::Backup => in_memory().collect(),
         Storage::Container | Storage::Above => {
             let store = settings.store().and_then(|store| view.node::<Store>(store));
@@ -225,7 +225,7 @@ fn browsers<'a>(view: &'a View<'a>) -> impl Iterator<Item = (u8, Option<&'a Brow
 
 pub(super) fn updates_kept() -> Box<dyn Monitor> {
     watching(Outstanding::default(), |last, view| {
-        let can_change = matches!(view.step.kind, StepKind::Deliver(_) | StepKind::Fire(_) | StepKind::Strike(_));
+        let can_change = matches!(view.step.kind, StepKind::Deliver(_) | StepKind::Fire(_) | StepKind::Inject(_));
         if last.has_begun() && !can_change {
             return MonitorOutput::Unchanged;
         }
@@ -303,7 +303,7 @@ pub(super) fn all_requests_succeed() -> Box<dyn Monitor> {
     watching(Outstanding::default(), |last, view| {
         let can_change = matches!(
             view.step.kind,
-            StepKind::Deliver(_) | StepKind::Fire(_) | StepKind::Strike(_) | StepKind::Disconnected(_)
+            StepKind::Deliver(_) | StepKind::Fire(_) | StepKind::Inject(_) | StepKind::Disconnected(_)
         );
         // A sandbox's browser has nothing left to do after a restart.
         let is_back = view.step.kind == StepKind::Start

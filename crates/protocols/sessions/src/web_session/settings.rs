@@ -26,8 +26,7 @@ settings! {
     /// The parameters, in form order.
     pub struct Settings {
         /// The session storage.
-        #[doc(alias = "storage")]
-        keeping: Storage = choice("keeping")
+        storage: Storage = choice("keeping")
             .named("Session storage", "会话存储方式")
             .help(
                 "Where sessions are stored. A container's session manager loads and saves the whole session; Spring \
@@ -96,8 +95,7 @@ settings! {
                 "各个用户位于不同网段，还是共用同一个 NAT 出口。",
             ),
         /// The number of requests.
-        #[doc(alias = "requests")]
-        clicks: u32 = number("clicks", 0..=REQUESTS_MAX, 3)
+        requests: u32 = number("clicks", 0..=REQUESTS_MAX, 3)
             .named("Requests per user", "每个用户的请求数")
             .help("How many items each user adds to the session after logging in.", "每个用户登录后添加商品的次数。"),
         think: Span = time("think", Span::millis(1)..=DURATION_MAX, Span::seconds(7))
@@ -329,7 +327,7 @@ impl Settings {
     }
 
     pub fn has_store(&self) -> bool {
-        match self.keeping {
+        match self.storage {
             Storage::Container | Storage::Above => true,
             Storage::Token => self.denylist,
             Storage::Memory | Storage::AllToAll | Storage::Backup => false,
@@ -338,7 +336,7 @@ impl Settings {
 
     /// Whether servers replicate sessions to each other.
     pub fn replicates(&self) -> bool {
-        matches!(self.keeping, Storage::AllToAll | Storage::Backup)
+        matches!(self.storage, Storage::AllToAll | Storage::Backup)
     }
 
     /// The index of the server that a cookie names, under sticky routing by cookie.
@@ -356,7 +354,7 @@ impl Settings {
 
     /// The conflict between these settings, if any.
     pub fn conflict(&self) -> Option<Text> {
-        (self.local_copy && self.keeping != Storage::Container).then_some(Text::new(
+        (self.local_copy && self.storage != Storage::Container).then_some(Text::new(
             "The local cache requires keeping=store-container; otherwise set local-copy=off",
             "本地缓存只能与 keeping=store-container 一起使用：请设 local-copy=off，或修改 keeping",
         ))
@@ -366,11 +364,11 @@ impl Settings {
     pub(super) fn applies(&self, key: &str) -> bool {
         match key {
             "replication" => self.replicates(),
-            "revocation" | "item-bytes" => self.keeping == Storage::Token,
+            "revocation" | "item-bytes" => self.storage == Storage::Token,
             "clicks" | "think" | "log-out" => !self.is_sandbox,
             "tabs-write" => self.tabs > 1,
             "store-wait" | "append-only" => self.has_store(),
-            "fsync" => self.has_store() || self.keeping == Storage::Token,
+            "fsync" => self.has_store() || self.storage == Storage::Token,
             _ => true,
         }
     }

@@ -95,7 +95,7 @@ impl History {
                 StepKind::Durable(last) if is_tc => {
                     durable = unsynced.iter().position(|(record, _)| *record == last).map_or(0, |index| index + 1);
                 }
-                StepKind::Strike(fault) if is_tc => match faults.get(usize::from(fault)) {
+                StepKind::Inject(fault) if is_tc => match faults.get(usize::from(fault)) {
                     Some(Fault::Crash { .. }) => durable = unsynced.len(),
                     Some(Fault::PowerLoss { kept, .. }) => {
                         unsynced.truncate(*kept as usize);

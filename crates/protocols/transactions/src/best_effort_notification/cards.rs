@@ -28,10 +28,10 @@ pub(super) fn cards(world: &World, settings: &Settings) -> Option<Vec<Card>> {
     let (_, payments) = world.node::<Receiver>(RECEIVER_NODE)?;
     // A receiver that reconciles catches up after a restart, so nothing is lost while it is down.
     let in_hands = |transaction| settings.reconcile > Span::ZERO || in_hands(world, transaction);
-    let committed = Committed { books: &stock.books, orders: &stock.done, in_hands: &in_hands };
+    let committed = Committed { rows: &stock.rows, orders: &stock.done, in_hands: &in_hands };
     Some(vec![
         business.client_card(client.and_then(Client::tally)),
-        sender_card(business, &stock.books, stock.table.to_hand_over().next(), stock.table.has_rejections())
+        sender_card(business, &stock.rows, stock.table.to_hand_over().next(), stock.table.has_rejections())
             .optional(Text::new("outbox", "消息表"), listed(&mut stock.table.to_hand_over())),
         broker_card(business, server.map_or(log, Server::log), false),
         notifier_card(settings, notifier, notices, payments),
@@ -109,6 +109,6 @@ pub(super) fn label(message: &Message, context: &EventContext, settings: &Settin
 }
 
 fn is_forgery_rejected(context: &EventContext) -> bool {
-    matches!(context.step().kind, StepKind::Strike(_))
+    matches!(context.step().kind, StepKind::Inject(_))
         && context.runs::<Receiver>().is_some_and(|(receiver, _)| receiver.checks_signatures())
 }

@@ -83,13 +83,13 @@ impl Definition for BestEffortNotification {
     const SUMMARY: Text = words::SUMMARY;
     const MODELLED: &'static [Text] = words::MODELLED;
     const NOT_MODELLED: &'static [Text] = words::NOT_MODELLED;
-    const INTERVENTIONS: &'static [CustomFault] = CUSTOM_FAULTS;
+    const CUSTOM_FAULTS: &'static [CustomFault] = CUSTOM_FAULTS;
     const OPERATIONS: &'static [CustomFault] = operations::OPERATIONS;
     const PROPERTIES: &'static [Property] = &properties::PROPERTIES;
     const TERMS: &'static [Term] = words::TERMS;
     const SERVICE_PROPERTIES: &'static [&'static str] =
         &["keeps-to-its-schedule", "told-or-given-up", "every-order-is-answered"];
-    const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
+    const SCENARIOS: &'static [ScenarioSpec] = scenarios::ENTRIES;
     const SANDBOXES: &'static [Sandbox] = scenarios::SANDBOXES;
     const TIMEOUT_TIMERS: &'static [&'static str] = &["no-answer", "answer"];
     const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
@@ -220,7 +220,7 @@ fn notices_mailbox(notices: &Notices, gaps: usize) -> Mailbox {
                 StatusKind::Decided(Outcome::Abort),
             ),
         };
-        QueuedMessage { name: row.event.transaction.to_string(), state, mood: kind }
+        QueuedMessage { name: row.event.transaction.to_string(), state, kind }
     });
     Mailbox { node: NOTIFIER, name: Text::new("Notifications", "通知表"), letters: letters.collect() }
 }
@@ -258,9 +258,9 @@ fn first_unsettled(view: &View) -> Option<Transaction> {
 }
 
 impl eventual::Probe for BestEffortNotification {
-    fn books<'a>(view: &View<'a>, node: NodeId) -> Option<&'a ServiceRows> {
-        let stock = || view.node::<Sender>(node).map(|(_, disk)| &disk.books);
-        stock().or_else(|| view.node::<Receiver>(node).map(|(_, disk)| &disk.books))
+    fn rows<'a>(view: &View<'a>, node: NodeId) -> Option<&'a ServiceRows> {
+        let stock = || view.node::<Sender>(node).map(|(_, disk)| &disk.rows);
+        stock().or_else(|| view.node::<Receiver>(node).map(|(_, disk)| &disk.rows))
     }
 
     fn unanswered(view: &View, node: NodeId) -> Option<Option<Transaction>> {

@@ -270,15 +270,15 @@ impl Role for Notifier {
         }
     }
 
-    fn face(&self, _disk: &Notices) -> NodeStatus {
+    fn status(&self, _disk: &Notices) -> NodeStatus {
         if !self.table.due.is_empty() {
-            NodeStatus { word: Text::new("notifying", "通知中"), mood: StatusKind::Holding }
+            NodeStatus { word: Text::new("notifying", "通知中"), kind: StatusKind::Holding }
         } else if !self.table.given_up.is_empty() {
-            NodeStatus { word: Text::new("gave up", "已放弃"), mood: StatusKind::Decided(Outcome::Abort) }
+            NodeStatus { word: Text::new("gave up", "已放弃"), kind: StatusKind::Decided(Outcome::Abort) }
         } else if !self.table.rows.is_empty() {
-            NodeStatus { word: Text::new("confirmed", "已确认"), mood: StatusKind::Decided(Outcome::Commit) }
+            NodeStatus { word: Text::new("confirmed", "已确认"), kind: StatusKind::Decided(Outcome::Commit) }
         } else {
-            NodeStatus { word: Text::new("idle", "空闲"), mood: StatusKind::Idle }
+            NodeStatus { word: Text::new("idle", "空闲"), kind: StatusKind::Idle }
         }
     }
 }

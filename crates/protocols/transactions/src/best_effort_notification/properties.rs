@@ -90,7 +90,7 @@ impl KeepsTrying {
 fn confirmed_or_abandoned() -> Box<dyn Monitor> {
     watching(Outstanding::default(), |outstanding, view| {
         let may_have_changed =
-            matches!(view.step.kind, StepKind::Durable(_) | StepKind::Strike(_) | StepKind::Deliver(_));
+            matches!(view.step.kind, StepKind::Durable(_) | StepKind::Inject(_) | StepKind::Deliver(_));
         if outstanding.has_begun() && !may_have_changed {
             return MonitorOutput::Unchanged;
         }

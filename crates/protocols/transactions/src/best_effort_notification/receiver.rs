@@ -131,22 +131,22 @@ impl Role for Receiver {
     }
 
     /// `forge` delivers a forged notification for a nonexistent order. `clean` clears the dedup table.
-    fn intervene(&mut self, key: &str, arguments: &[u32], turn: &mut Turn<Self>) -> bool {
+    fn on_custom_fault(&mut self, key: &str, arguments: &[u32], turn: &mut Turn<Self>) -> bool {
         match (key, arguments) {
             ("forge", [number]) => {
                 let event = Event { transaction: Transaction(*number), order: Order { row: 0, units: 3 } };
                 self.on_notification(event, false, turn);
                 true
             }
-            _ => self.volatile.intervene(key, arguments),
+            _ => self.volatile.on_custom_fault(key, arguments),
         }
     }
 
-    fn face(&self, disk: &Tables<Inbox>) -> NodeStatus {
+    fn status(&self, disk: &Tables<Inbox>) -> NodeStatus {
         match (self.volatile.is_ahead_of(disk), disk.table.rows().next()) {
-            (true, _) => NodeStatus { word: Text::new("working", "执行中"), mood: StatusKind::Busy },
-            (false, None) => NodeStatus { word: Text::new("not notified", "未收到通知"), mood: StatusKind::Idle },
-            (false, Some(_)) => NodeStatus { word: Text::new("processed", "已处理"), mood: StatusKind::Idle },
+            (true, _) => NodeStatus { word: Text::new("working", "执行中"), kind: StatusKind::Busy },
+            (false, None) => NodeStatus { word: Text::new("not notified", "未收到通知"), kind: StatusKind::Idle },
+            (false, Some(_)) => NodeStatus { word: Text::new("processed", "已处理"), kind: StatusKind::Idle },
         }
     }
 }

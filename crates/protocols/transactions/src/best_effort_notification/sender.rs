@@ -161,13 +161,13 @@ impl Role for Sender {
         self.publish(timer.0, turn);
     }
 
-    fn face(&self, disk: &Tables<Orders>) -> NodeStatus {
+    fn status(&self, disk: &Tables<Orders>) -> NodeStatus {
         if self.volatile.is_ahead_of(disk) {
-            NodeStatus { word: Text::new("working", "执行中"), mood: StatusKind::Busy }
+            NodeStatus { word: Text::new("working", "执行中"), kind: StatusKind::Busy }
         } else if disk.table.to_hand_over().next().is_some() {
-            NodeStatus { word: Text::new("publishing", "发布中"), mood: StatusKind::Holding }
+            NodeStatus { word: Text::new("publishing", "发布中"), kind: StatusKind::Holding }
         } else {
-            NodeStatus { word: Text::new("idle", "空闲"), mood: StatusKind::Idle }
+            NodeStatus { word: Text::new("idle", "空闲"), kind: StatusKind::Idle }
         }
     }
 }

@@ -263,7 +263,7 @@ impl Business {
             name: Text::new("Total value (¥)", "总价值（元）"),
             expected,
             now,
-            under_way: Self::in_progress(&sites[..2]),
+            in_progress: Self::in_progress(&sites[..2]),
             parts: Vec::new(),
         })
     }
@@ -365,7 +365,7 @@ mod tests {
         commit(1, &mut stored[0], Order { row: 0, units: 2 });
         let half = SHOP.conserved_sum(&sites(&stored)).expect("there is a Payments database");
         assert_eq!(half.now, half.expected - 60, "two units were deducted without payment");
-        assert!(!half.under_way);
+        assert!(!half.in_progress);
     }
 
     #[test]

@@ -34,7 +34,7 @@ pub fn of_atomic_commit(
     let received = |kind| if let StepKind::Deliver(message) = kind { Some(trace.message(message).name) } else { None };
     let order = |name: MessageName| (name.kind == "order").then_some(Transaction(name.subject.0));
 
-    let is_up = context.after[COORDINATOR.index()].face().is_some();
+    let is_up = context.after[COORDINATOR.index()].status().is_some();
     let remembered = own.clone().take_while(|step| is_up && step.kind != StepKind::Start);
     let remembered = remembered.filter_map(|step| received(step.kind));
     let latest = remembered.clone().find_map(order);

@@ -151,12 +151,12 @@ impl<T> Orders<T> {
 
     pub fn status(&self) -> NodeStatus {
         match self.unanswered() {
-            None => NodeStatus { word: Text::new("restarted", "已重启"), mood: StatusKind::Idle },
+            None => NodeStatus { word: Text::new("restarted", "已重启"), kind: StatusKind::Idle },
             Some(None) if self.business.is_sandbox() => {
-                NodeStatus { word: Text::new("idle", "空闲"), mood: StatusKind::Idle }
+                NodeStatus { word: Text::new("idle", "空闲"), kind: StatusKind::Idle }
             }
-            Some(None) => NodeStatus { word: Text::new("done", "完成"), mood: StatusKind::Idle },
-            Some(Some(_)) => NodeStatus { word: Text::new("waiting", "等待中"), mood: StatusKind::Waiting },
+            Some(None) => NodeStatus { word: Text::new("done", "完成"), kind: StatusKind::Idle },
+            Some(Some(_)) => NodeStatus { word: Text::new("waiting", "等待中"), kind: StatusKind::Waiting },
         }
     }
 }

@@ -47,9 +47,9 @@ pub(super) fn cards(world: &World, settings: &Settings) -> Option<Vec<Card>> {
         });
     }
     let in_hands = |transaction| in_hands(world, nodes(), transaction);
-    let committed = Committed { books: &stock.books, orders: &stock.done, in_hands: &in_hands };
+    let committed = Committed { rows: &stock.rows, orders: &stock.done, in_hands: &in_hands };
     let card = receiver_card(business, payments, &committed, world);
-    cards.push(match find_reordering(&stock.books, payments).filter(|_| card.alert.is_none()) {
+    cards.push(match find_reordering(&stock.rows, payments).filter(|_| card.alert.is_none()) {
         Some((Transaction(later), Transaction(earlier))) => {
             let detail = say!("order {later} before order {earlier}", "订单 {later} 先于订单 {earlier}");
             flagged(card, Text::new("Out of order", "乱序"), detail)
@@ -62,10 +62,10 @@ pub(super) fn cards(world: &World, settings: &Settings) -> Option<Vec<Card>> {
 fn outbox_card(settings: &Settings, sender: Option<&Sender>, disk: &Tables<Outbox>) -> Card {
     let with_status =
         |status| disk.table.rows().filter(move |(_, row)| row.status == status).map(|(_, row)| row.event.transaction);
-    let in_memory = disk.books.last().map(|posting| posting.transaction);
+    let in_memory = disk.rows.last().map(|posting| posting.transaction);
     let in_memory = in_memory.filter(|order| sender.is_some_and(|sender| sender.will_send(*order)));
     let unsent = with_status(Status::New).next().or(in_memory);
-    let card = sender_card(settings.business(), &disk.books, unsent, disk.table.is_rejected(Transaction(1)));
+    let card = sender_card(settings.business(), &disk.rows, unsent, disk.table.is_rejected(Transaction(1)));
     if matches!(settings.mistake, Mistake::SendBeforeCommit | Mistake::SendAfterCommit) {
         return card.field(Text::new("outbox", "消息表"), Text::new("not used", "未使用"));
     }
@@ -87,7 +87,7 @@ fn is_blocked(log: &Log<Event>) -> bool {
 /// The order that the receiver applied last, and an earlier one for the same product that it has not applied.
 fn find_reordering(stock: &ServiceRows, payments: &Tables<Inbox>) -> Option<(Transaction, Transaction)> {
     let row = |posting: &Posting| posting.written.map(|written| written.change.row);
-    let last = payments.books.last()?;
+    let last = payments.rows.last()?;
     let mut earlier = None;
     for posting in stock.posted_since(0) {
         if posting.transaction == last.transaction {

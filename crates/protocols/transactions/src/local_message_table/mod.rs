@@ -73,12 +73,12 @@ impl Definition for LocalMessageTable {
     const SUMMARY: Text = words::SUMMARY;
     const MODELLED: &'static [Text] = words::MODELLED;
     const NOT_MODELLED: &'static [Text] = words::NOT_MODELLED;
-    const INTERVENTIONS: &'static [CustomFault] = CUSTOM_FAULTS;
+    const CUSTOM_FAULTS: &'static [CustomFault] = CUSTOM_FAULTS;
     const OPERATIONS: &'static [CustomFault] = operations::OPERATIONS;
     const PROPERTIES: &'static [Property] = &properties::PROPERTIES;
     const TERMS: &'static [Term] = words::TERMS;
     const SERVICE_PROPERTIES: &'static [&'static str] = &["the-table-empties", "every-order-is-answered"];
-    const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
+    const SCENARIOS: &'static [ScenarioSpec] = scenarios::ENTRIES;
     const SANDBOXES: &'static [Sandbox] = scenarios::SANDBOXES;
     const TIMEOUT_TIMERS: &'static [&'static str] = &["answer"];
     const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
@@ -202,7 +202,7 @@ fn outbox_mailbox(outbox: &Outbox) -> Mailbox {
         } else {
             Text::new("refused, needs manual handling", "被拒绝，待人工处理")
         },
-        mood: StatusKind::Decided(if is_applied { Outcome::Commit } else { Outcome::Abort }),
+        kind: StatusKind::Decided(if is_applied { Outcome::Commit } else { Outcome::Abort }),
     });
     let rows = outbox.rows().map(|(_, row)| QueuedMessage {
         name: row.event.transaction.to_string(),
@@ -210,7 +210,7 @@ fn outbox_mailbox(outbox: &Outbox) -> Mailbox {
             Status::New => Text::new("pending", "待发送"),
             Status::Sent => Text::new("sent, awaiting callback", "已发送，待回执"),
         },
-        mood: match row.status {
+        kind: match row.status {
             Status::New => StatusKind::Holding,
             Status::Sent => StatusKind::Waiting,
         },
@@ -239,9 +239,9 @@ fn is_retained_in(outbox: &Outbox, transaction: Transaction, sender: Option<&Sen
 }
 
 impl eventual::Probe for LocalMessageTable {
-    fn books<'a>(view: &View<'a>, node: NodeId) -> Option<&'a ServiceRows> {
-        let stock = || view.node::<Sender>(node).map(|(_, disk)| &disk.books);
-        stock().or_else(|| view.node::<Payments>(node).map(|(_, disk)| &disk.books))
+    fn rows<'a>(view: &View<'a>, node: NodeId) -> Option<&'a ServiceRows> {
+        let stock = || view.node::<Sender>(node).map(|(_, disk)| &disk.rows);
+        stock().or_else(|| view.node::<Payments>(node).map(|(_, disk)| &disk.rows))
     }
 
     fn unanswered(view: &View, node: NodeId) -> Option<Option<Transaction>> {

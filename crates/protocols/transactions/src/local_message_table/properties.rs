@@ -80,7 +80,7 @@ impl InOrder {
 
 fn outbox_empty() -> Box<dyn Monitor> {
     watching(Outstanding::default(), |outstanding, view| {
-        let may_have_changed = matches!(view.step.kind, StepKind::Durable(_) | StepKind::Strike(_) | StepKind::Start);
+        let may_have_changed = matches!(view.step.kind, StepKind::Durable(_) | StepKind::Inject(_) | StepKind::Start);
         if outstanding.has_begun() && (!may_have_changed || view.step.node != SENDER_NODE) {
             return MonitorOutput::Unchanged;
         }

@@ -174,11 +174,11 @@ impl Role for Relay {
         turn.set(RelayTimer::Interval, self.settings.poll_interval);
     }
 
-    fn face(&self, _disk: &Diskless) -> NodeStatus {
+    fn status(&self, _disk: &Diskless) -> NodeStatus {
         if self.is_idle() {
-            NodeStatus { word: Text::new("idle", "空闲"), mood: StatusKind::Idle }
+            NodeStatus { word: Text::new("idle", "空闲"), kind: StatusKind::Idle }
         } else {
-            NodeStatus { word: Text::new("sending", "发送中"), mood: StatusKind::Busy }
+            NodeStatus { word: Text::new("sending", "发送中"), kind: StatusKind::Busy }
         }
     }
 }

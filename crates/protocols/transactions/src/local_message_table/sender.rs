@@ -265,16 +265,16 @@ impl Role for Sender {
         self.capturing = self.capturing.filter(|relay| *relay != peer);
     }
 
-    fn face(&self, disk: &Tables<Outbox>) -> NodeStatus {
+    fn status(&self, disk: &Tables<Outbox>) -> NodeStatus {
         let any = |wanted| disk.table.rows().any(|(_, row)| row.status == wanted);
         if !self.open.is_empty() || self.volatile.is_ahead_of(disk) {
-            NodeStatus { word: Text::new("working", "执行中"), mood: StatusKind::Busy }
+            NodeStatus { word: Text::new("working", "执行中"), kind: StatusKind::Busy }
         } else if any(Status::New) || !self.unsent.is_empty() {
-            NodeStatus { word: Text::new("pending", "待处理"), mood: StatusKind::Holding }
+            NodeStatus { word: Text::new("pending", "待处理"), kind: StatusKind::Holding }
         } else if any(Status::Sent) {
-            NodeStatus { word: Text::new("unconfirmed", "待确认"), mood: StatusKind::Waiting }
+            NodeStatus { word: Text::new("unconfirmed", "待确认"), kind: StatusKind::Waiting }
         } else {
-            NodeStatus { word: Text::new("idle", "空闲"), mood: StatusKind::Idle }
+            NodeStatus { word: Text::new("idle", "空闲"), kind: StatusKind::Idle }
         }
     }
 }

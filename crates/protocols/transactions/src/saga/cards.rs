@@ -21,9 +21,9 @@ pub(super) fn cards(context: &EventContext, world: &World, settings: &Settings) 
     let last = |wanted: Operation| {
         services.iter().zip(1..).filter_map(move |((_, store), number)| {
             let posting =
-                store.books.last().filter(|posting| posting.written.is_some() && posting.operation == wanted)?;
+                store.rows.last().filter(|posting| posting.written.is_some() && posting.operation == wanted)?;
             // A late action follows the compensations through no fault of theirs.
-            let is_late = store.books.anomaly() == Some(Anomaly::Late(wanted));
+            let is_late = store.rows.anomaly() == Some(Anomaly::Late(wanted));
             (!is_late).then_some((posting.transaction, settings.step(number)))
         })
     };
@@ -65,7 +65,7 @@ fn stuck(settings: &Settings, orchestrator: &Orchestrator, service: &Service) ->
     if orchestrator.step(transaction) != Some(service.step()) || !orchestrator.is_retrying(transaction) {
         return None;
     }
-    match entry.course {
+    match entry.state {
         SagaState::Forward(_) if settings.business().refuses == Some(service.number()) => {
             Some(Text::new("rejects every retry", "每次重试都被拒绝"))
         }
@@ -101,7 +101,7 @@ fn orchestrator_card(
     disk: &Log,
 ) -> Card {
     let log = orchestrator.map_or(disk, Orchestrator::log);
-    let oldest = log.all_open().next().map(|(transaction, entry)| (transaction, entry.course));
+    let oldest = log.all_open().next().map(|(transaction, entry)| (transaction, entry.state));
     let fallback = settings.business().fallback_order().and_then(|order| log.outcome(order));
     let last = || orchestrator.and_then(Orchestrator::last_outcome).or(fallback).map(SagaState::Over);
     let transaction = oldest.map(|(transaction, _)| transaction);
@@ -119,9 +119,9 @@ fn orchestrator_card(
 }
 
 fn service_card(settings: &Settings, number: u8, store: &Store) -> Card {
-    let service = ServiceData { business: settings.business(), number, books: &store.books };
+    let service = ServiceData { business: settings.business(), number, rows: &store.rows };
     let is_locked = store.flags().next().is_some();
-    let band = match store.books.last() {
+    let band = match store.rows.last() {
         _ if store.spent() > 0 => {
             let spent = Business::amount(number, store.spent());
             let left = service.available();
@@ -146,7 +146,7 @@ fn service_card(settings: &Settings, number: u8, store: &Store) -> Card {
         card = card.optional(Text::new("outbox", "待发事件"), listed(&mut store.outbox().map(|(order, _)| order)));
     }
     if settings.guarded {
-        let rows = store.books.last().map(|posting| Text::same(posting.operation.word()));
+        let rows = store.rows.last().map(|posting| Text::same(posting.operation.word()));
         card = card.optional(Text::new("barrier", "屏障表"), rows);
     }
     card

@@ -35,7 +35,7 @@ impl Client {
     fn send_request(&self, transaction: Transaction, turn: &mut Turn<Self>) {
         if let Some(order) = self.orders.waiting.get(&transaction) {
             turn.send_connected(self.settings.first_recipient(), Message::Order { transaction, order: *order });
-            turn.set(Timer::Answer(transaction), self.settings.answer_timeout);
+            turn.set(Timer::ResponseTimeout(transaction), self.settings.answer_timeout);
         }
     }
 }
@@ -63,7 +63,7 @@ impl Role for Client {
             }
             if self.orders.record_outcome(transaction, outcome) {
                 self.last = Some(outcome);
-                turn.cancel(Timer::Answer(transaction));
+                turn.cancel(Timer::ResponseTimeout(transaction));
                 self.place_orders(turn);
             }
         }
@@ -73,7 +73,7 @@ impl Role for Client {
         self.send_request(Transaction::of(timer), turn);
     }
 
-    fn intervene(&mut self, key: &str, _arguments: &[u32], turn: &mut Turn<Self>) -> bool {
+    fn on_custom_fault(&mut self, key: &str, _arguments: &[u32], turn: &mut Turn<Self>) -> bool {
         let is_accepted = self.orders.request(key, turn);
         if is_accepted {
             self.place_orders(turn);
@@ -81,10 +81,10 @@ impl Role for Client {
         is_accepted
     }
 
-    fn face(&self, _disk: &Diskless) -> NodeStatus {
+    fn status(&self, _disk: &Diskless) -> NodeStatus {
         let status = self.orders.status();
         match (self.orders.unanswered(), self.last) {
-            (Some(None), Some(outcome)) => NodeStatus { mood: StatusKind::Decided(outcome), ..status },
+            (Some(None), Some(outcome)) => NodeStatus { kind: StatusKind::Decided(outcome), ..status },
             _ => status,
         }
     }

@@ -18,7 +18,7 @@ pub(super) fn of(context: &EventContext, settings: &Settings) -> Panel {
     let view = context.view();
     let postings = |node: NodeId| -> Vec<Posting> {
         let Some((_, store)) = view.node::<Service>(node) else { return Vec::new() };
-        store.books.posted_since(store.books.posted().saturating_sub(POSTINGS_MAX)).collect()
+        store.rows.posted_since(store.rows.posted().saturating_sub(POSTINGS_MAX)).collect()
     };
 
     let mut sections = Vec::new();
@@ -41,7 +41,7 @@ pub(super) fn of(context: &EventContext, settings: &Settings) -> Panel {
         let name = context.display_name(settings.service(step));
         let key = say!("{step}. {name}", "{step}. {}", name.zh);
         let Some(order) = latest else { return Item::blank(key) };
-        let state = log.open(order).map(|entry| entry.course).or(log.outcome(order).map(SagaState::Over));
+        let state = log.open(order).map(|entry| entry.state).or(log.outcome(order).map(SagaState::Over));
         let is_called = orchestrator.and_then(|it| it.step(order)) == Some(step);
         let reached = |step| last_of(order, &postings(settings.service(step)));
 

@@ -46,8 +46,7 @@ pub enum SagaState {
 pub struct Entry {
     pub order: Order,
     /// The state.
-    #[doc(alias = "state")]
-    pub course: SagaState,
+    pub state: SagaState,
 }
 
 /// The orchestrator's disk.
@@ -73,7 +72,7 @@ impl Log {
     }
 
     fn state(&mut self, transaction: Transaction) -> Option<&mut SagaState> {
-        self.open.get_mut(&transaction).map(|entry| &mut entry.course)
+        self.open.get_mut(&transaction).map(|entry| &mut entry.state)
     }
 }
 
@@ -84,7 +83,7 @@ impl Durable for Log {
         let transaction = Transaction::of(record);
         match *record {
             Record::Opened { order, .. } => {
-                self.open.insert(transaction, Entry { order, course: SagaState::Forward(1) });
+                self.open.insert(transaction, Entry { order, state: SagaState::Forward(1) });
             }
             Record::StepDone { step, .. } => {
                 if let Some(state) = self.state(transaction) {

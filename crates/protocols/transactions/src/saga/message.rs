@@ -65,8 +65,7 @@ pub enum Timer {
     ///
     /// The response timeout.
     #[word("answer" = "response timeout", "响应超时", "客户端没有收到结果，重试。")]
-    #[doc(alias = "ResponseTimeout")]
-    Answer(Transaction),
+    ResponseTimeout(Transaction),
     /// The saga has not completed in time.
     #[word("global" = "saga timeout", "Saga 超时", "Saga 没有在时限内完成。")]
     Global(Transaction),

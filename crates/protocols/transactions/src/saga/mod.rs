@@ -100,12 +100,12 @@ impl Definition for Saga {
     const SUMMARY: Text = words::SUMMARY;
     const MODELLED: &'static [Text] = words::MODELLED;
     const NOT_MODELLED: &'static [Text] = words::NOT_MODELLED;
-    const INTERVENTIONS: &'static [CustomFault] = CUSTOM_FAULTS;
+    const CUSTOM_FAULTS: &'static [CustomFault] = CUSTOM_FAULTS;
     const OPERATIONS: &'static [CustomFault] = operations::OPERATIONS;
     const PROPERTIES: &'static [Property] = &properties::PROPERTIES;
     const TERMS: &'static [Term] = words::TERMS;
     const SERVICE_PROPERTIES: &'static [&'static str] = &["every-order-is-answered"];
-    const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
+    const SCENARIOS: &'static [ScenarioSpec] = scenarios::ENTRIES;
     const SANDBOXES: &'static [Sandbox] = scenarios::SANDBOXES;
     const TIMEOUT_TIMERS: &'static [&'static str] = &["answer", "global"];
     const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
@@ -175,8 +175,8 @@ impl Definition for Saga {
                 sites.push(Site {
                     node: NodeId(index),
                     schema: settings.business().schema(sites.len() as u8 + 1),
-                    working: service.map(|service| &service.store().books),
-                    stored: &store.books,
+                    working: service.map(|service| &service.store().rows),
+                    stored: &store.rows,
                     journals: journals(settings, store),
                 });
             }

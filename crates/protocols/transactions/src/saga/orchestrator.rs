@@ -31,7 +31,7 @@ impl Orchestrator {
 
     /// The progress of an open saga.
     pub fn state(&self, transaction: Transaction) -> Option<SagaState> {
-        self.log.open(transaction).map(|entry| entry.course)
+        self.log.open(transaction).map(|entry| entry.state)
     }
 
     /// The step, from 1, that is being called.
@@ -81,7 +81,7 @@ impl Orchestrator {
     fn call(&mut self, transaction: Transaction, turn: &mut Turn<Self>) {
         let Some(entry) = self.log.open(transaction) else { return };
         let order = entry.order;
-        match entry.course {
+        match entry.state {
             SagaState::Forward(step) => {
                 turn.send(self.settings.service(step), Message::Action { transaction, order });
             }
@@ -217,7 +217,7 @@ impl Role for Orchestrator {
             last: None,
         };
         let open: Vec<(Transaction, SagaState)> =
-            turn.disk().all_open().map(|(transaction, entry)| (transaction, entry.course)).collect();
+            turn.disk().all_open().map(|(transaction, entry)| (transaction, entry.state)).collect();
         for (transaction, state) in open {
             match state {
                 SagaState::Over(outcome) => {
@@ -257,25 +257,25 @@ impl Role for Orchestrator {
                 *repeated = repeated.saturating_add(1);
                 self.call(transaction, turn);
             }
-            Timer::Answer(_) => {}
+            Timer::ResponseTimeout(_) => {}
         }
     }
 
-    fn face(&self, _disk: &Log) -> NodeStatus {
+    fn status(&self, _disk: &Log) -> NodeStatus {
         let state =
-            self.log.all_open().map(|(_, entry)| entry.course).find(|state| !matches!(state, SagaState::Over(_)));
+            self.log.all_open().map(|(_, entry)| entry.state).find(|state| !matches!(state, SagaState::Over(_)));
         match (state, self.last) {
             (Some(SagaState::Forward(step)), _) => {
                 let word = faultline_text::say!("step {step}", "第 {step} 步");
-                NodeStatus { word, mood: StatusKind::Waiting }
+                NodeStatus { word, kind: StatusKind::Waiting }
             }
             (Some(_), _) => {
-                NodeStatus { word: Text::new("compensating", "补偿中"), mood: StatusKind::Decided(Outcome::Abort) }
+                NodeStatus { word: Text::new("compensating", "补偿中"), kind: StatusKind::Decided(Outcome::Abort) }
             }
             (None, Some(outcome)) => {
-                NodeStatus { word: Text::new("done", "完成"), mood: StatusKind::Decided(outcome) }
+                NodeStatus { word: Text::new("done", "完成"), kind: StatusKind::Decided(outcome) }
             }
-            (None, None) => NodeStatus { word: Text::new("idle", "空闲"), mood: StatusKind::Idle },
+            (None, None) => NodeStatus { word: Text::new("idle", "空闲"), kind: StatusKind::Idle },
         }
     }
 }

@@ -56,8 +56,8 @@ pub static PROPERTIES: [Property; 12] = [
 pub struct SagaProbe;
 
 impl Probe for SagaProbe {
-    fn books<'a>(view: &View<'a>, node: NodeId) -> Option<&'a ServiceRows> {
-        view.node::<Service>(node).map(|(_, store)| &store.books)
+    fn rows<'a>(view: &View<'a>, node: NodeId) -> Option<&'a ServiceRows> {
+        view.node::<Service>(node).map(|(_, store)| &store.rows)
     }
 
     fn unanswered(view: &View, node: NodeId) -> Option<Option<Transaction>> {

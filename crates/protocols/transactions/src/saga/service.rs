@@ -61,7 +61,7 @@ impl Service {
 
     /// Whether the amount that a compensation would refund is already spent.
     pub fn lacks(&self, order: Order) -> bool {
-        self.store.spent() > 0 && !self.store.books.allow(&self.schema, Operation::Compensate, self.change(order))
+        self.store.spent() > 0 && !self.store.rows.allow(&self.schema, Operation::Compensate, self.change(order))
     }
 
     fn change(&self, order: Order) -> RowDelta {
@@ -95,10 +95,10 @@ impl Service {
         if self.settings.has_semantic_locks() && flagged_by.is_some() {
             return CallResult::Busy;
         }
-        if !self.store.books.allow(&self.schema, Operation::Action, change) {
+        if !self.store.rows.allow(&self.schema, Operation::Action, change) {
             return CallResult::Refused;
         }
-        let posting = self.store.books.posting(&self.schema, transaction, Operation::Action, change);
+        let posting = self.store.rows.posting(&self.schema, transaction, Operation::Action, change);
         let flags = self.settings.has_semantic_locks().then_some(change.row);
         self.commit(transaction, Some(posting), decision.rows, event, flags, turn);
         if self.sends_sms() {
@@ -138,8 +138,8 @@ impl Service {
 
     /// The compensating write: the inverse change, or the before-image.
     fn compensation(&self, transaction: Transaction, change: RowDelta) -> Posting {
-        let posting = self.store.books.posting(&self.schema, transaction, Operation::Compensate, change);
-        let before = self.store.books.levels(&self.schema, change.row);
+        let posting = self.store.rows.posting(&self.schema, transaction, Operation::Compensate, change);
+        let before = self.store.rows.levels(&self.schema, change.row);
         let put_back = |to: Levels| Posting { written: Some(Written { change, before, after: to }), ..posting };
         match (self.settings.isolation, self.store.found(transaction)) {
             (Isolation::Overwrite, Some((found, _))) => put_back(found),
@@ -275,7 +275,7 @@ impl Service {
 
     /// Spends what orders credited to a row, for example on a supplier. Respects semantic locks.
     fn spend(&mut self, row: RowNumber, turn: &mut Turn<Self>) -> bool {
-        let amount = self.store.books.levels(&self.schema, row).available - self.schema.initially;
+        let amount = self.store.rows.levels(&self.schema, row).available - self.schema.initially;
         let spends = amount > 0 && self.store.flag(row).is_none();
         if spends {
             self.write(Record::Spent { row, amount }, turn);
@@ -329,7 +329,7 @@ impl Role for Service {
     }
 
     /// `fail-compensation` makes an order's compensation fail; `mend` clears that; `spend` spends a row's credits.
-    fn intervene(&mut self, key: &str, arguments: &[u32], turn: &mut Turn<Self>) -> bool {
+    fn on_custom_fault(&mut self, key: &str, arguments: &[u32], turn: &mut Turn<Self>) -> bool {
         match (key, arguments) {
             ("fail-compensation", [transaction]) => self.failing.insert(Transaction(*transaction)),
             ("spend", [row]) => self.spend(row.saturating_sub(1) as RowNumber, turn),
@@ -338,21 +338,21 @@ impl Role for Service {
         }
     }
 
-    fn face(&self, disk: &Store) -> NodeStatus {
-        if self.store.books.posted() != disk.books.posted() {
-            return NodeStatus { word: Text::new("writing", "写入中"), mood: StatusKind::Busy };
+    fn status(&self, disk: &Store) -> NodeStatus {
+        if self.store.rows.posted() != disk.rows.posted() {
+            return NodeStatus { word: Text::new("writing", "写入中"), kind: StatusKind::Busy };
         }
         if disk.flags().next().is_some() {
-            return NodeStatus { word: Text::new("locked", "已加锁"), mood: StatusKind::Holding };
+            return NodeStatus { word: Text::new("locked", "已加锁"), kind: StatusKind::Holding };
         }
         match disk.last() {
             Some(Outcome::Commit) => {
-                NodeStatus { word: Text::new("done", "已完成"), mood: StatusKind::Decided(Outcome::Commit) }
+                NodeStatus { word: Text::new("done", "已完成"), kind: StatusKind::Decided(Outcome::Commit) }
             }
             Some(Outcome::Abort) => {
-                NodeStatus { word: Text::new("compensated", "已补偿"), mood: StatusKind::Decided(Outcome::Abort) }
+                NodeStatus { word: Text::new("compensated", "已补偿"), kind: StatusKind::Decided(Outcome::Abort) }
             }
-            None => NodeStatus { word: Text::new("idle", "空闲"), mood: StatusKind::Idle },
+            None => NodeStatus { word: Text::new("idle", "空闲"), kind: StatusKind::Idle },
         }
     }
 

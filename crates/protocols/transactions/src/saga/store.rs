@@ -88,8 +88,7 @@ impl Named for Record {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Store {
     /// The service's rows.
-    #[doc(alias = "rows")]
-    pub books: ServiceRows,
+    pub rows: ServiceRows,
     pub barrier: Barrier,
     /// The row's value before and after each saga's action.
     found: SortedMap<Transaction, (Levels, Levels)>,
@@ -145,7 +144,7 @@ impl Durable for Store {
         match record {
             Record::Local { transaction, posting, barrier, event, flags, remembers } => {
                 if let Some(posting) = posting {
-                    self.books.read(posting);
+                    self.rows.read(posting);
                     match (posting.operation, posting.written) {
                         (Operation::Action, Some(Written { before, after, .. })) => {
                             if *remembers {
@@ -179,7 +178,7 @@ impl Durable for Store {
                 self.found.remove(transaction);
             }
             Record::Spent { row, amount } => {
-                self.books.spend(*row, *amount);
+                self.rows.spend(*row, *amount);
                 self.spent += amount;
             }
         }

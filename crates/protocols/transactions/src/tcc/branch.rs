@@ -85,7 +85,7 @@ impl Branch {
 
     fn would_reserve(&self, transaction: Transaction, order: Order) -> bool {
         let change = self.change(order);
-        self.table.books.allow(&self.schema, Operation::Try, change) && self.table.fence(transaction).is_none()
+        self.table.rows.allow(&self.schema, Operation::Try, change) && self.table.fence(transaction).is_none()
     }
 
     fn confirm(&mut self, from: NodeId, transaction: Transaction, order: Order, turn: &mut Turn<Self>) {
@@ -124,11 +124,11 @@ impl Branch {
     /// The business logic: Try checks availability, Confirm may fail by injection, Cancel always succeeds.
     fn business(&self, operation: Operation, transaction: Transaction, change: RowDelta) -> Option<Posting> {
         let can = match operation {
-            Operation::Try => self.table.books.allow(&self.schema, operation, change),
+            Operation::Try => self.table.rows.allow(&self.schema, operation, change),
             Operation::Confirm => !self.failing.contains(&transaction),
             _ => true,
         };
-        can.then(|| self.table.books.posting(&self.schema, transaction, operation, change))
+        can.then(|| self.table.rows.posting(&self.schema, transaction, operation, change))
     }
 
     /// Seata's fence: see [`fence::decide`].
@@ -160,7 +160,7 @@ impl Branch {
         if verdict.row != row {
             return self.commit(nothing(transaction, operation), verdict.row, Vec::new(), turn);
         }
-        match verdict.answer {
+        match verdict.response {
             Response::True | Response::Ok | Response::BusinessResult => Done::Yes,
             Response::False | Response::DuplicateKey | Response::RecordNotExists => Done::No,
         }
@@ -170,7 +170,7 @@ impl Branch {
     /// row rolls back.
     fn act_outside(&mut self, transaction: Transaction, change: RowDelta, turn: &mut Turn<Self>) {
         if self.business(Operation::Try, transaction, change).is_none() {
-            let posting = self.table.books.posting(&self.schema, transaction, Operation::Try, change);
+            let posting = self.table.rows.posting(&self.schema, transaction, Operation::Try, change);
             self.write(Record::Business { posting, fence: None, barrier: Vec::new() }, turn);
         }
     }
@@ -277,7 +277,7 @@ impl Role for Branch {
     }
 
     /// `fail-confirm` makes an order's Confirm fail; `mend` clears that.
-    fn intervene(&mut self, key: &str, arguments: &[u32], _turn: &mut Turn<Self>) -> bool {
+    fn on_custom_fault(&mut self, key: &str, arguments: &[u32], _turn: &mut Turn<Self>) -> bool {
         match (key, arguments) {
             ("fail-confirm", [transaction]) => self.failing.insert(Transaction(*transaction)),
             ("mend", [transaction]) => self.failing.remove(&Transaction(*transaction)),
@@ -285,23 +285,23 @@ impl Role for Branch {
         }
     }
 
-    fn face(&self, disk: &Table) -> NodeStatus {
+    fn status(&self, disk: &Table) -> NodeStatus {
         let confirming = self.failing.iter().any(|transaction| self.table.has_reserved(*transaction));
         if confirming {
-            NodeStatus { word: Text::new("failing", "业务故障"), mood: StatusKind::Waiting }
-        } else if self.table.books.posted() != disk.books.posted() {
-            NodeStatus { word: Text::new("writing", "写入中"), mood: StatusKind::Busy }
+            NodeStatus { word: Text::new("failing", "业务故障"), kind: StatusKind::Waiting }
+        } else if self.table.rows.posted() != disk.rows.posted() {
+            NodeStatus { word: Text::new("writing", "写入中"), kind: StatusKind::Busy }
         } else if disk.reserved().next().is_some() {
-            NodeStatus { word: Text::new("reserved", "已预留"), mood: StatusKind::Holding }
+            NodeStatus { word: Text::new("reserved", "已预留"), kind: StatusKind::Holding }
         } else {
             match disk.last_outcome() {
                 Some(Outcome::Commit) => {
-                    NodeStatus { word: Text::new("confirmed", "已确认"), mood: StatusKind::Decided(Outcome::Commit) }
+                    NodeStatus { word: Text::new("confirmed", "已确认"), kind: StatusKind::Decided(Outcome::Commit) }
                 }
                 Some(Outcome::Abort) => {
-                    NodeStatus { word: Text::new("cancelled", "已取消"), mood: StatusKind::Decided(Outcome::Abort) }
+                    NodeStatus { word: Text::new("cancelled", "已取消"), kind: StatusKind::Decided(Outcome::Abort) }
                 }
-                None => NodeStatus { word: Text::new("idle", "空闲"), mood: StatusKind::Idle },
+                None => NodeStatus { word: Text::new("idle", "空闲"), kind: StatusKind::Idle },
             }
         }
     }

@@ -26,7 +26,7 @@ pub(super) fn cards(world: &World, settings: &Settings) -> Option<Vec<Card>> {
     ];
     let branches: Vec<_> = participants(settings.branches()).filter_map(|node| world.node::<Branch>(node)).collect();
     let is_confirmed = |transaction| {
-        let mut postings = branches.iter().filter_map(|(_, table)| table.books.last());
+        let mut postings = branches.iter().filter_map(|(_, table)| table.rows.last());
         postings.any(|posting| (posting.transaction, posting.operation) == (transaction, Operation::Confirm))
     };
     let is_retried = |transaction| {
@@ -35,7 +35,7 @@ pub(super) fn cards(world: &World, settings: &Settings) -> Option<Vec<Card>> {
     };
     for ((branch, table), number) in branches.iter().zip(1..) {
         let card = branch_card(settings, number, table);
-        let cancelled = table.books.last().filter(|posting| posting.operation == Operation::Cancel);
+        let cancelled = table.rows.last().filter(|posting| posting.operation == Operation::Cancel);
         let fails = |transaction| branch.is_some_and(|branch| branch.is_failing(transaction));
         cards.push(if card.alert.is_some() {
             card
@@ -45,7 +45,7 @@ pub(super) fn cards(world: &World, settings: &Settings) -> Option<Vec<Card>> {
         } else if table.reserved().any(|transaction| fails(transaction) && is_retried(transaction)) {
             let detail = Text::new("Confirm fails: still reserved", "Confirm 失败，资源仍被预留");
             flagged(card, Text::new("Stuck", "无法确认"), detail)
-        } else if table.reserved().next().is_none() && table.books.touched().any(|(_, levels)| !levels.is_at_rest()) {
+        } else if table.reserved().next().is_none() && table.rows.touched().any(|(_, levels)| !levels.is_at_rest()) {
             let detail = Text::new("reserved, but never released", "预留的资源不会再释放");
             flagged(card, Text::new("Leaked", "预留泄漏"), detail)
         } else {
@@ -87,8 +87,8 @@ fn progress(business: &Business, coordinator: Option<&Coordinator>, disk: &Log) 
 }
 
 fn branch_card(settings: &Settings, number: u8, table: &Table) -> Card {
-    let service = ServiceData { business: settings.business(), number, books: &table.books };
-    let last = table.books.last();
+    let service = ServiceData { business: settings.business(), number, rows: &table.rows };
+    let last = table.rows.last();
     let reserved = service.reserved();
     let amount = Business::amount(number, reserved);
     let band = match last {

@@ -13,7 +13,7 @@ pub(super) fn of(world: &World, settings: &Settings) -> Panel {
     let mut sections = Vec::new();
     for (node, number) in participants(settings.branches()).zip(1..) {
         let Some((_, table)) = look::<Branch>(&*world.nodes()[node.index()]) else { continue };
-        let service = ServiceData { business: settings.business(), number, books: &table.books };
+        let service = ServiceData { business: settings.business(), number, rows: &table.rows };
         let parts = [(Mark::Value, service.available()), (Mark::Pending, service.reserved())];
         sections.push(Section::fields(node, 2));
         sections.push(Section::bar(node, parts.map(|(mark, amount)| (mark, amount.try_into().unwrap_or(0))).into()));

@@ -448,27 +448,27 @@ impl Role for Coordinator {
         }
     }
 
-    fn face(&self, disk: &Log) -> NodeStatus {
+    fn status(&self, disk: &Log) -> NodeStatus {
         let second_phase = self.second_phase.first().map(|(_, second_phase)| second_phase.outcome);
         let stands_by = self.rank == Rank::StandBy && self.log.all_open().next().is_some();
         match (second_phase, self.last) {
             _ if self.is_deciding(disk) => {
-                NodeStatus { word: Text::new("deciding", "记录事务决定"), mood: StatusKind::Busy }
+                NodeStatus { word: Text::new("deciding", "记录事务决定"), kind: StatusKind::Busy }
             }
             (Some(Outcome::Commit), _) => {
-                NodeStatus { word: Text::new("confirming", "确认中"), mood: StatusKind::Decided(Outcome::Commit) }
+                NodeStatus { word: Text::new("confirming", "确认中"), kind: StatusKind::Decided(Outcome::Commit) }
             }
             (Some(Outcome::Abort), _) => {
-                NodeStatus { word: Text::new("cancelling", "取消中"), mood: StatusKind::Decided(Outcome::Abort) }
+                NodeStatus { word: Text::new("cancelling", "取消中"), kind: StatusKind::Decided(Outcome::Abort) }
             }
-            _ if stands_by => NodeStatus { word: Text::new("standby", "备用"), mood: StatusKind::Idle },
+            _ if stands_by => NodeStatus { word: Text::new("standby", "备用"), kind: StatusKind::Idle },
             _ if self.log.all_open().any(|(_, entry)| entry.decided.is_none()) => {
-                NodeStatus { word: Text::new("open", "进行中"), mood: StatusKind::Waiting }
+                NodeStatus { word: Text::new("open", "进行中"), kind: StatusKind::Waiting }
             }
             (None, Some(outcome)) => {
-                NodeStatus { word: Text::new("done", "完成"), mood: StatusKind::Decided(outcome) }
+                NodeStatus { word: Text::new("done", "完成"), kind: StatusKind::Decided(outcome) }
             }
-            (None, None) => NodeStatus { word: Text::new("idle", "空闲"), mood: StatusKind::Idle },
+            (None, None) => NodeStatus { word: Text::new("idle", "空闲"), kind: StatusKind::Idle },
         }
     }
 }

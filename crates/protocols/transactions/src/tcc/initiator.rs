@@ -191,7 +191,7 @@ impl Role for Initiator {
         }
     }
 
-    fn intervene(&mut self, key: &str, _arguments: &[u32], turn: &mut Turn<Self>) -> bool {
+    fn on_custom_fault(&mut self, key: &str, _arguments: &[u32], turn: &mut Turn<Self>) -> bool {
         let is_accepted = self.orders.request(key, turn);
         if is_accepted {
             self.place_orders(turn);
@@ -199,8 +199,8 @@ impl Role for Initiator {
         is_accepted
     }
 
-    fn face(&self, _disk: &Diskless) -> NodeStatus {
-        let waiting = |word| NodeStatus { word, mood: StatusKind::Waiting };
+    fn status(&self, _disk: &Diskless) -> NodeStatus {
+        let waiting = |word| NodeStatus { word, kind: StatusKind::Waiting };
         match self.orders.waiting.first().map(|(_, in_progress)| &in_progress.stage) {
             _ if self.unanswered().is_none() => self.orders.status(),
             Some(Stage::Beginning) => waiting(Text::new("beginning", "开启事务")),
@@ -211,8 +211,8 @@ impl Role for Initiator {
             Some(Stage::Ending { wants: Outcome::Commit }) => waiting(Text::new("committing", "请求提交")),
             Some(Stage::Ending { wants: Outcome::Abort }) => waiting(Text::new("aborting", "请求回滚")),
             None => match self.last {
-                Some(outcome) => NodeStatus { word: Text::new("done", "完成"), mood: StatusKind::Decided(outcome) },
-                None => NodeStatus { word: Text::new("idle", "空闲"), mood: StatusKind::Idle },
+                Some(outcome) => NodeStatus { word: Text::new("done", "完成"), kind: StatusKind::Decided(outcome) },
+                None => NodeStatus { word: Text::new("idle", "空闲"), kind: StatusKind::Idle },
             },
         }
     }

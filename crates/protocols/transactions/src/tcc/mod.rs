@@ -104,12 +104,12 @@ impl Definition for TryConfirmCancel {
     const SUMMARY: Text = words::SUMMARY;
     const MODELLED: &'static [Text] = words::MODELLED;
     const NOT_MODELLED: &'static [Text] = words::NOT_MODELLED;
-    const INTERVENTIONS: &'static [CustomFault] = CUSTOM_FAULTS;
+    const CUSTOM_FAULTS: &'static [CustomFault] = CUSTOM_FAULTS;
     const OPERATIONS: &'static [CustomFault] = operations::OPERATIONS;
     const PROPERTIES: &'static [Property] = &PROPERTY_LIST;
     const TERMS: &'static [Term] = words::TERMS;
     const SERVICE_PROPERTIES: &'static [&'static str] = &["nothing-stays-reserved", "every-order-is-answered"];
-    const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
+    const SCENARIOS: &'static [ScenarioSpec] = scenarios::ENTRIES;
     const SANDBOXES: &'static [Sandbox] = scenarios::SANDBOXES;
     const TIMEOUT_TIMERS: &'static [&'static str] = &["call", "global"];
     const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
@@ -192,8 +192,8 @@ impl Definition for TryConfirmCancel {
             sites.push(Site {
                 node: node_id,
                 schema: settings.business().schema(number),
-                working: branch.map(|branch| &branch.table().books),
-                stored: &table.books,
+                working: branch.map(|branch| &branch.table().rows),
+                stored: &table.rows,
                 journals: journals(settings, table),
             });
         }
@@ -216,8 +216,8 @@ fn journals(settings: &Settings, table: &Table) -> Vec<Journal> {
 }
 
 impl Probe for TryConfirmCancel {
-    fn books<'a>(view: &View<'a>, node: NodeId) -> Option<&'a ServiceRows> {
-        view.node::<Branch>(node).map(|(_, table)| &table.books)
+    fn rows<'a>(view: &View<'a>, node: NodeId) -> Option<&'a ServiceRows> {
+        view.node::<Branch>(node).map(|(_, table)| &table.rows)
     }
 
     fn unanswered(view: &View, node: NodeId) -> Option<Option<Transaction>> {

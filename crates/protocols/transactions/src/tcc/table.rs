@@ -62,8 +62,7 @@ impl Named for Record {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Table {
     /// The service's rows.
-    #[doc(alias = "rows")]
-    pub books: ServiceRows,
+    pub rows: ServiceRows,
     /// Seata's `tcc_fence_log`.
     fence: SortedMap<Transaction, Status>,
     /// dtm's `barrier`.
@@ -107,7 +106,7 @@ impl Durable for Table {
     fn apply(&mut self, record: &Record) {
         match record {
             Record::Business { posting, fence, barrier } => {
-                self.books.read(posting);
+                self.rows.read(posting);
                 if let Some(status) = fence {
                     self.fence.insert(posting.transaction, *status);
                 }

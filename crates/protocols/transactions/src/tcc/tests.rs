@@ -240,7 +240,7 @@ proptest! {
                     let is_durable = disk.outcome(transaction) == entry.decided;
                     entry.decided.is_some() && (!is_durable || coordinator.awaits_stand_by(transaction))
                 });
-                prop_assert_eq!(coordinator.face(disk).word.en == "deciding", has_pending, "at {:?}", driver.now());
+                prop_assert_eq!(coordinator.status(disk).word.en == "deciding", has_pending, "at {:?}", driver.now());
             }
         }
     }

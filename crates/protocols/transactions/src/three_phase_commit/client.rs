@@ -53,7 +53,7 @@ impl Role for Client {
         }
     }
 
-    fn intervene(&mut self, key: &str, _arguments: &[u32], turn: &mut Turn<Self>) -> bool {
+    fn on_custom_fault(&mut self, key: &str, _arguments: &[u32], turn: &mut Turn<Self>) -> bool {
         let is_accepted = self.orders.request(key, turn);
         if is_accepted {
             self.place_orders(turn);
@@ -61,7 +61,7 @@ impl Role for Client {
         is_accepted
     }
 
-    fn face(&self, _disk: &Diskless) -> NodeStatus {
+    fn status(&self, _disk: &Diskless) -> NodeStatus {
         self.orders.status()
     }
 }

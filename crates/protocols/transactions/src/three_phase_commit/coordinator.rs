@@ -339,8 +339,8 @@ impl Role for Coordinator {
         }
     }
 
-    fn face(&self, _disk: &CoordinatorDisk) -> NodeStatus {
-        let word = |word: Text, kind| NodeStatus { word, mood: kind };
+    fn status(&self, _disk: &CoordinatorDisk) -> NodeStatus {
+        let word = |word: Text, kind| NodeStatus { word, kind };
         match self.runs.values().next_back().map(|run| &run.phase) {
             None => match self.last {
                 Some(outcome) => word(LocalState::Decided(outcome).name(), StatusKind::Decided(outcome)),

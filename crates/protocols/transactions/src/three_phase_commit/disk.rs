@@ -65,8 +65,8 @@ impl Durable for ParticipantDisk {
         }
     }
 
-    fn intervene(&mut self, key: &str, arguments: &[u32]) -> bool {
-        self.stored.intervene(key, arguments)
+    fn on_custom_fault(&mut self, key: &str, arguments: &[u32]) -> bool {
+        self.stored.on_custom_fault(key, arguments)
     }
 }
 

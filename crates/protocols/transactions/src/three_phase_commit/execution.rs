@@ -160,7 +160,7 @@ impl Participant {
                 self.database.decide(transaction, outcome)
             }
         };
-        for kind in [TimerKind::Patience, TimerKind::Answers, TimerKind::Again] {
+        for kind in [TimerKind::Timeout, TimerKind::Answers, TimerKind::Again] {
             turn.cancel(kind.of(transaction));
         }
         turn.write(ParticipantRecord::Database(record));

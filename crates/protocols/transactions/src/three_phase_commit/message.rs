@@ -185,7 +185,7 @@ pub enum TimerKind {
     Retry,
     /// A participant stops waiting for the coordinator.
     #[word("patience" = "participant timeout", "参与者超时", "参与者等待协调者超时。")]
-    Patience,
+    Timeout,
     /// A node stops waiting for responses in the termination protocol.
     #[word("answers" = "response timeout", "响应超时", "终止协议中，节点等待其他节点响应超时。")]
     Answers,

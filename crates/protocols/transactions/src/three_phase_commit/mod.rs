@@ -76,13 +76,13 @@ impl Definition for ThreePhaseCommit {
     const SUMMARY: Text = words::SUMMARY;
     const MODELLED: &'static [Text] = words::MODELLED;
     const NOT_MODELLED: &'static [Text] = words::NOT_MODELLED;
-    const INTERVENTIONS: &'static [CustomFault] = words::CUSTOM_FAULTS;
+    const CUSTOM_FAULTS: &'static [CustomFault] = words::CUSTOM_FAULTS;
     const OPERATIONS: &'static [CustomFault] = operations::OPERATIONS;
     const PROPERTIES: &'static [Property] = properties::PROPERTIES;
     const TERMS: &'static [Term] = words::TERMS;
     const SERVICE_PROPERTIES: &'static [&'static str] =
         &["abort-has-a-reason", "nobody-stays-in-doubt", "every-order-is-answered"];
-    const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
+    const SCENARIOS: &'static [ScenarioSpec] = scenarios::ENTRIES;
     const SANDBOXES: &'static [Sandbox] = scenarios::SANDBOXES;
     const TIMEOUT_TIMERS: &'static [&'static str] = &["votes", "acks", "patience", "answers", "answer"];
     const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
@@ -105,7 +105,7 @@ impl Definition for ThreePhaseCommit {
     }
 
     /// Non-triviality says nothing after a fault, and its monitor cannot tell a sandbox's operations from faults.
-    fn is_judged(settings: &Settings, property: &Property) -> bool {
+    fn is_checked(settings: &Settings, property: &Property) -> bool {
         !settings.is_sandbox || property.id != ABORT_HAS_A_REASON.id
     }
 

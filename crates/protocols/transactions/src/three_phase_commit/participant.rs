@@ -80,7 +80,7 @@ impl Participant {
     }
 
     pub(super) fn reset_timeout(&self, transaction: Transaction, turn: &mut Turn<Self>) {
-        turn.set(TimerKind::Patience.of(transaction), self.settings.timeout_of(self.number));
+        turn.set(TimerKind::Timeout.of(transaction), self.settings.timeout_of(self.number));
     }
 
     /// The local outcome, durable or not.
@@ -288,7 +288,7 @@ impl Role for Participant {
 
     fn fire(&mut self, timer: &Timer, turn: &mut Turn<Self>) {
         match timer.kind {
-            TimerKind::Patience => self.handle_participant_timeout(timer.transaction, turn),
+            TimerKind::Timeout => self.handle_participant_timeout(timer.transaction, turn),
             TimerKind::Answers => self.handle_response_timeout(timer.transaction, turn),
             TimerKind::Again => self.retry_termination(timer.transaction, turn),
             TimerKind::Votes | TimerKind::Acks | TimerKind::Retry | TimerKind::Answer => {}
@@ -317,11 +317,11 @@ impl Role for Participant {
         }
     }
 
-    fn face(&self, disk: &ParticipantDisk) -> NodeStatus {
+    fn status(&self, disk: &ParticipantDisk) -> NodeStatus {
         let last = || self.database.latest_decided(&disk.stored).map(|(_, outcome)| LocalState::Decided(outcome));
         let state = self.sites.values().next_back().map(|site| site.state).or_else(last);
         let Some(state) = state else {
-            return NodeStatus { word: Text::new("idle", "空闲"), mood: StatusKind::Idle };
+            return NodeStatus { word: Text::new("idle", "空闲"), kind: StatusKind::Idle };
         };
         let kind = match state {
             LocalState::Initial => StatusKind::Idle,
@@ -329,7 +329,7 @@ impl Role for Participant {
             LocalState::PreCommitted => StatusKind::Holding,
             LocalState::Ready | LocalState::PreAborted => StatusKind::Waiting,
         };
-        NodeStatus { word: state.name(), mood: kind }
+        NodeStatus { word: state.name(), kind }
     }
 
     fn conditions(&self, disk: &ParticipantDisk, _now: LocalTime) -> Vec<Condition> {

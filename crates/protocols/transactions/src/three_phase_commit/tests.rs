@@ -89,11 +89,11 @@ fn instant() -> impl Strategy<Value = Instant> {
 fn crash_or_restart() -> impl Strategy<Value = Fault> {
     (1u8..=4, instant(), 0u8..5, 0u32..3).prop_map(|(node, at, what, kept)| {
         let node = NodeId(node);
-        let place = InjectionPoint::At(at);
+        let injection_point = InjectionPoint::At(at);
         match what {
-            0 | 1 => Fault::Crash { node, place },
-            2 => Fault::PowerLoss { node, place, kept },
-            _ => Fault::Restart { node, place },
+            0 | 1 => Fault::Crash { node, injection_point },
+            2 => Fault::PowerLoss { node, injection_point, kept },
+            _ => Fault::Restart { node, injection_point },
         }
     })
 }
@@ -118,7 +118,7 @@ fn network_fault() -> impl Strategy<Value = Fault> {
             Fault::Partition { groups, one_way, at, lasting: Some(Span::millis(ms)) }
         }),
         1 => (1u8..=4, instant(), 1u64..9_000).prop_map(|(node, at, ms)| {
-            Fault::Pause { node: NodeId(node), place: InjectionPoint::At(at), lasting: Span::millis(ms) }
+            Fault::Pause { node: NodeId(node), injection_point: InjectionPoint::At(at), lasting: Span::millis(ms) }
         }),
     ]
 }
@@ -202,7 +202,7 @@ proptest! {
         survivor in 2u8..=4,
         stagger in proptest::sample::select(vec!["0ms", "200ms"]),
     ) {
-        let crash = |(node, at): (u8, Instant)| Fault::Crash { node: NodeId(node), place: InjectionPoint::At(at) };
+        let crash = |(node, at): (u8, Instant)| Fault::Crash { node: NodeId(node), injection_point: InjectionPoint::At(at) };
         let faults = crashes.into_iter().filter(|(node, _)| *node != survivor).map(crash).collect();
         let run = run(&[("termination", "on"), ("stagger", stagger)], 1, faults, Span::seconds(70));
         safe(&run)?;
@@ -221,7 +221,7 @@ proptest! {
         let network = if termination == "quorum" { network } else { Vec::new() };
         let back = (1u8..=4).map(|node| Fault::Restart {
             node: NodeId(node),
-            place: InjectionPoint::At(Instant::from_micros(51_000_000 + u64::from(node))),
+            injection_point: InjectionPoint::At(Instant::from_micros(51_000_000 + u64::from(node))),
         });
         let faults = crashes.into_iter().chain(network).chain(back).collect();
         let set = [("termination", termination), ("refuse", refuse), ("refuse-in", "pre-commit")];

@@ -193,7 +193,7 @@ impl Participant {
         } else if was_query {
             turn.set(TimerKind::Again.of(transaction), self.settings.decision_retry);
         } else {
-            turn.cancel(TimerKind::Patience.of(transaction));
+            turn.cancel(TimerKind::Timeout.of(transaction));
             turn.set(TimerKind::Again.of(transaction), self.settings.timeout_of(self.number));
         }
     }

@@ -40,13 +40,13 @@ pub(super) fn cards(world: &World, settings: &Settings) -> Option<Vec<Card>> {
         card
     });
     let in_hands = |transaction| in_hands(world, nodes(), transaction);
-    let committed = Committed { books: &stock.books, orders: &stock.done, in_hands: &in_hands };
+    let committed = Committed { rows: &stock.rows, orders: &stock.done, in_hands: &in_hands };
     cards.push(receiver_card(business, payments, &committed, world));
     Some(cards)
 }
 
 fn database_card(business: Business, store: Option<&Store>, disk: &Tables<Verdicts>) -> Card {
-    let card = sender_card(business, &disk.books, None, disk.table.has_rejections());
+    let card = sender_card(business, &disk.rows, None, disk.table.has_rejections());
     let open = store.and_then(|store| store.open().next());
     let tombstone = disk.table.tombstones().next();
     let band = match (open, tombstone) {
@@ -74,10 +74,10 @@ pub(super) fn label(message: &Message, context: &EventContext, business: &Busine
             (Text::new("local txn", "本地事务"), Some(Business::request(SENDER, *order)))
         }
         Message::Database(Database::Query { .. }) => (Text::new("committed?", "是否提交"), None),
-        Message::Database(Database::Executed { outcome, .. } | Database::Standing { outcome: Some(outcome), .. }) => {
-            (applied(*outcome), None)
-        }
-        Message::Database(Database::Standing { outcome: None, .. }) => (Text::new("no row", "没有记录"), None),
+        Message::Database(
+            Database::Executed { outcome, .. } | Database::TransactionStatus { outcome: Some(outcome), .. },
+        ) => (applied(*outcome), None),
+        Message::Database(Database::TransactionStatus { outcome: None, .. }) => (Text::new("no row", "没有记录"), None),
     };
     business.label(Transaction::of(message), name, content)
 }

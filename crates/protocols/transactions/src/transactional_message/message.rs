@@ -36,8 +36,7 @@ pub enum Database {
     ///
     /// The transaction status.
     #[word("standing" = "status", "事务状态（status）", "数据库中的事务状态：已提交、已回滚或没有记录。")]
-    #[doc(alias = "TransactionStatus")]
-    Standing { transaction: Transaction, half: Offset, outcome: Option<Outcome> },
+    TransactionStatus { transaction: Transaction, half: Offset, outcome: Option<Outcome> },
 }
 
 carries! {

@@ -70,12 +70,12 @@ impl Definition for TransactionalMessage {
     const SUMMARY: Text = words::SUMMARY;
     const MODELLED: &'static [Text] = words::MODELLED;
     const NOT_MODELLED: &'static [Text] = words::NOT_MODELLED;
-    const INTERVENTIONS: &'static [CustomFault] = CUSTOM_FAULTS;
+    const CUSTOM_FAULTS: &'static [CustomFault] = CUSTOM_FAULTS;
     const OPERATIONS: &'static [CustomFault] = operations::OPERATIONS;
     const PROPERTIES: &'static [Property] = &properties::PROPERTIES;
     const TERMS: &'static [Term] = words::TERMS;
     const SERVICE_PROPERTIES: &'static [&'static str] = &["every-message-is-settled", "every-order-is-answered"];
-    const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
+    const SCENARIOS: &'static [ScenarioSpec] = scenarios::ENTRIES;
     const SANDBOXES: &'static [Sandbox] = scenarios::SANDBOXES;
     const TIMEOUT_TIMERS: &'static [&'static str] = &["send-timeout", "answer"];
     const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
@@ -184,9 +184,9 @@ fn in_hands(look: &impl NodeAccess, mut nodes: impl Iterator<Item = NodeId>, tra
 }
 
 impl eventual::Probe for TransactionalMessage {
-    fn books<'a>(view: &View<'a>, node: NodeId) -> Option<&'a ServiceRows> {
-        let stock = || view.node::<Store>(node).map(|(_, disk)| &disk.books);
-        stock().or_else(|| view.node::<Payments>(node).map(|(_, disk)| &disk.books))
+    fn rows<'a>(view: &View<'a>, node: NodeId) -> Option<&'a ServiceRows> {
+        let stock = || view.node::<Store>(node).map(|(_, disk)| &disk.rows);
+        stock().or_else(|| view.node::<Payments>(node).map(|(_, disk)| &disk.rows))
     }
 
     fn unanswered(view: &View, node: NodeId) -> Option<Option<Transaction>> {

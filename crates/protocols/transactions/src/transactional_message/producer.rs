@@ -174,7 +174,7 @@ impl Role for Producer {
             Message::Database(Database::Executed { transaction, outcome }) => {
                 self.on_executed(transaction, outcome, turn)
             }
-            Message::Database(Database::Standing { transaction, half, outcome }) => {
+            Message::Database(Database::TransactionStatus { transaction, half, outcome }) => {
                 self.on_status(transaction, half, outcome, turn);
             }
             _ => {}
@@ -198,14 +198,14 @@ impl Role for Producer {
         }
     }
 
-    fn face(&self, _disk: &Diskless) -> NodeStatus {
+    fn status(&self, _disk: &Diskless) -> NodeStatus {
         let executing = self.in_progress.values().any(|pending| pending.executing);
         match (self.in_progress.is_empty(), executing) {
-            (true, _) => NodeStatus { word: Text::new("idle", "空闲"), mood: StatusKind::Idle },
+            (true, _) => NodeStatus { word: Text::new("idle", "空闲"), kind: StatusKind::Idle },
             (false, false) => {
-                NodeStatus { word: Text::new("half message sent", "已发半消息"), mood: StatusKind::Waiting }
+                NodeStatus { word: Text::new("half message sent", "已发半消息"), kind: StatusKind::Waiting }
             }
-            (false, true) => NodeStatus { word: Text::new("executing", "执行中"), mood: StatusKind::Busy },
+            (false, true) => NodeStatus { word: Text::new("executing", "执行中"), kind: StatusKind::Busy },
         }
     }
 }

@@ -167,7 +167,7 @@ impl Store {
         outcome: Option<Outcome>,
         turn: &mut Turn<Self>,
     ) {
-        turn.send_connected(producer, Message::Database(Database::Standing { transaction, half, outcome }));
+        turn.send_connected(producer, Message::Database(Database::TransactionStatus { transaction, half, outcome }));
     }
 }
 
@@ -197,11 +197,11 @@ impl Role for Store {
         self.finish(timer.0, turn);
     }
 
-    fn face(&self, _disk: &Tables<Verdicts>) -> NodeStatus {
+    fn status(&self, _disk: &Tables<Verdicts>) -> NodeStatus {
         if self.open.is_empty() {
-            NodeStatus { word: Text::new("idle", "空闲"), mood: StatusKind::Idle }
+            NodeStatus { word: Text::new("idle", "空闲"), kind: StatusKind::Idle }
         } else {
-            NodeStatus { word: Text::new("uncommitted", "事务未提交"), mood: StatusKind::Busy }
+            NodeStatus { word: Text::new("uncommitted", "事务未提交"), kind: StatusKind::Busy }
         }
     }
 }

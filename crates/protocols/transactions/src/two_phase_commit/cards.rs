@@ -94,7 +94,7 @@ fn coordinator_card(business: &Business, coordinator: Option<&Coordinator>, log:
             let missing = usize::from(business.databases).saturating_sub(yes.len() + no.len());
             (Text::new("collecting votes", "收集投票"), votes(missing))
         }
-        Stage::Announcing { unacknowledged, .. } => {
+        Stage::SecondPhase { unacknowledged, .. } => {
             (Text::new("logging the decision", "正在记录决定"), acks(unacknowledged.len()))
         }
     };
@@ -105,7 +105,7 @@ fn coordinator_card(business: &Business, coordinator: Option<&Coordinator>, log:
         awaited: Some(awaited),
     });
     match (stage, logged) {
-        (Stage::Announcing { outcome: Outcome::Abort, .. }, Some(Outcome::Commit)) => {
+        (Stage::SecondPhase { outcome: Outcome::Abort, .. }, Some(Outcome::Commit)) => {
             let detail = Text::new("sends abort after logging commit", "已记录提交，却发出回滚");
             flagged(card, Text::new("Decision reversed", "决定被推翻"), detail)
         }

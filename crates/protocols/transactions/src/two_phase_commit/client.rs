@@ -25,7 +25,7 @@ impl Client {
         while let Some((transaction, order)) = self.orders.place(turn, |_| ()) {
             let answered_below = self.orders.answered_below();
             turn.send_connected(self.server(), Message::Order { transaction, order, answered_below });
-            turn.set(Timer::Answer(transaction), self.settings.answer_timeout);
+            turn.set(Timer::ResponseTimeout(transaction), self.settings.answer_timeout);
         }
     }
 }
@@ -46,7 +46,7 @@ impl Role for Client {
     fn receive(&mut self, _from: NodeId, message: &Message, turn: &mut Turn<Self>) {
         match message {
             Message::Result { transaction, outcome } if self.orders.record_outcome(*transaction, *outcome) => {
-                turn.cancel(Timer::Answer(*transaction));
+                turn.cancel(Timer::ResponseTimeout(*transaction));
                 self.place_orders(turn);
             }
             Message::Recover => {
@@ -62,11 +62,11 @@ impl Role for Client {
         let transaction = Transaction::of(timer);
         if self.orders.waiting.contains_key(&transaction) {
             turn.send_connected(self.server(), Message::Inquire { transaction });
-            turn.set(Timer::Answer(transaction), self.settings.answer_timeout);
+            turn.set(Timer::ResponseTimeout(transaction), self.settings.answer_timeout);
         }
     }
 
-    fn intervene(&mut self, key: &str, _arguments: &[u32], turn: &mut Turn<Self>) -> bool {
+    fn on_custom_fault(&mut self, key: &str, _arguments: &[u32], turn: &mut Turn<Self>) -> bool {
         let is_accepted = self.orders.request(key, turn);
         if is_accepted {
             self.place_orders(turn);
@@ -74,7 +74,7 @@ impl Role for Client {
         is_accepted
     }
 
-    fn face(&self, _disk: &Diskless) -> NodeStatus {
+    fn status(&self, _disk: &Diskless) -> NodeStatus {
         self.orders.status()
     }
 }

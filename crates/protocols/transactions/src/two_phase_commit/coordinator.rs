@@ -18,8 +18,7 @@ pub enum Stage {
     /// Phase 1: the votes so far.
     Collecting { yes: SortedSet<NodeId>, no: SortedSet<NodeId> },
     /// Phase 2: the decision, and the participants that have not acknowledged it.
-    #[doc(alias = "SecondPhase")]
-    Announcing { outcome: Outcome, unacknowledged: SortedSet<NodeId> },
+    SecondPhase { outcome: Outcome, unacknowledged: SortedSet<NodeId> },
 }
 
 /// The coordinator's volatile state.
@@ -112,7 +111,7 @@ impl Coordinator {
             return;
         }
         let unacknowledged = self.participants();
-        self.open.insert(transaction, Stage::Announcing { outcome, unacknowledged });
+        self.open.insert(transaction, Stage::SecondPhase { outcome, unacknowledged });
         turn.write(Record::decision(transaction, outcome));
         if self.settings.mistake == Mistake::CommitBeforeFsync && outcome == Outcome::Commit {
             self.announce(transaction, turn);
@@ -134,7 +133,7 @@ impl Coordinator {
 
     /// Phase 2: sends the decision and starts the retry timer.
     fn announce(&mut self, transaction: Transaction, turn: &mut Turn<Self>) {
-        let Some(Stage::Announcing { outcome, unacknowledged }) = self.open.get(&transaction) else { return };
+        let Some(Stage::SecondPhase { outcome, unacknowledged }) = self.open.get(&transaction) else { return };
         let outcome = *outcome;
         for participant in unacknowledged {
             turn.send(*participant, Message::decision(transaction, outcome));
@@ -144,7 +143,7 @@ impl Coordinator {
     }
 
     fn resend_decision(&mut self, transaction: Transaction, turn: &mut Turn<Self>) {
-        let Some(Stage::Announcing { outcome, unacknowledged }) = self.open.get_mut(&transaction) else { return };
+        let Some(Stage::SecondPhase { outcome, unacknowledged }) = self.open.get_mut(&transaction) else { return };
         if self.settings.mistake == Mistake::AbortAfterCommitPoint {
             *outcome = Outcome::Abort;
         }
@@ -156,7 +155,7 @@ impl Coordinator {
 
     /// Records an ack. After the last one, the transaction is forgotten.
     fn handle_ack(&mut self, from: NodeId, transaction: Transaction, turn: &mut Turn<Self>) {
-        let Some(Stage::Announcing { unacknowledged, .. }) = self.open.get_mut(&transaction) else { return };
+        let Some(Stage::SecondPhase { unacknowledged, .. }) = self.open.get_mut(&transaction) else { return };
         unacknowledged.remove(&from);
         if unacknowledged.is_empty() {
             self.open.remove(&transaction);
@@ -212,7 +211,7 @@ impl Role for Coordinator {
         let decided: Vec<(Transaction, Outcome)> = turn.disk().unacknowledged().collect();
         for (transaction, outcome) in decided {
             let unacknowledged = coordinator.participants();
-            coordinator.open.insert(transaction, Stage::Announcing { outcome, unacknowledged });
+            coordinator.open.insert(transaction, Stage::SecondPhase { outcome, unacknowledged });
             coordinator.last = Some(outcome);
             coordinator.announce(transaction, turn);
         }
@@ -253,31 +252,31 @@ impl Role for Coordinator {
                 }
             }
             Timer::Retry(transaction) => self.resend_decision(transaction, turn),
-            Timer::Inquiry(_) | Timer::LockWait(_) | Timer::Answer(_) => {}
+            Timer::Inquiry(_) | Timer::LockWait(_) | Timer::ResponseTimeout(_) => {}
         }
     }
 
-    fn face(&self, disk: &Log) -> NodeStatus {
+    fn status(&self, disk: &Log) -> NodeStatus {
         let collecting = self.open.values().any(|stage| matches!(stage, Stage::Collecting { .. }));
         let second_phase = self.open.iter().find_map(|(transaction, stage)| match stage {
-            Stage::Announcing { outcome, .. } => Some((*outcome, disk.decision(*transaction).is_some())),
+            Stage::SecondPhase { outcome, .. } => Some((*outcome, disk.decision(*transaction).is_some())),
             Stage::Collecting { .. } => None,
         });
         match (collecting, second_phase, self.last) {
-            (true, ..) => NodeStatus { word: Text::new("collecting", "收集投票"), mood: StatusKind::Waiting },
+            (true, ..) => NodeStatus { word: Text::new("collecting", "收集投票"), kind: StatusKind::Waiting },
             (false, Some((_, false)), _) => {
-                NodeStatus { word: Text::new("deciding", "记录事务决定"), mood: StatusKind::Busy }
+                NodeStatus { word: Text::new("deciding", "记录事务决定"), kind: StatusKind::Busy }
             }
             (false, Some((Outcome::Commit, _)), _) => {
-                NodeStatus { word: Text::new("committing", "提交中"), mood: StatusKind::Decided(Outcome::Commit) }
+                NodeStatus { word: Text::new("committing", "提交中"), kind: StatusKind::Decided(Outcome::Commit) }
             }
             (false, Some((Outcome::Abort, _)), _) => {
-                NodeStatus { word: Text::new("aborting", "回滚中"), mood: StatusKind::Decided(Outcome::Abort) }
+                NodeStatus { word: Text::new("aborting", "回滚中"), kind: StatusKind::Decided(Outcome::Abort) }
             }
             (false, None, Some(outcome)) => {
-                NodeStatus { word: Text::new("done", "完成"), mood: StatusKind::Decided(outcome) }
+                NodeStatus { word: Text::new("done", "完成"), kind: StatusKind::Decided(outcome) }
             }
-            (false, None, None) => NodeStatus { word: Text::new("idle", "空闲"), mood: StatusKind::Idle },
+            (false, None, None) => NodeStatus { word: Text::new("idle", "空闲"), kind: StatusKind::Idle },
         }
     }
 }

@@ -82,7 +82,7 @@ impl Durable for Log {
     }
 
     /// `lose` takes a transaction's number and drops its decision record.
-    fn intervene(&mut self, key: &str, arguments: &[u32]) -> bool {
+    fn on_custom_fault(&mut self, key: &str, arguments: &[u32]) -> bool {
         match (key, arguments) {
             ("lose", [transaction]) => self.decided.remove(&Transaction(*transaction)).is_some(),
             _ => false,
@@ -104,6 +104,6 @@ mod tests {
         log.apply(&Record::End { transaction: t1 });
         assert_eq!(log.unacknowledged().collect::<Vec<_>>(), [(t2, Outcome::Abort)]);
         assert!(log.is_committed_everywhere(t1) && !log.is_committed_everywhere(t2));
-        assert!(log.intervene("lose", &[2]) && !log.intervene("lose", &[2]));
+        assert!(log.on_custom_fault("lose", &[2]) && !log.on_custom_fault("lose", &[2]));
     }
 }

@@ -82,6 +82,5 @@ pub enum Timer {
     ///
     /// The response timeout.
     #[word("answer" = "client timeout", "客户端超时", "客户端不再等待，查询订单结果。")]
-    #[doc(alias = "ResponseTimeout")]
-    Answer(Transaction),
+    ResponseTimeout(Transaction),
 }

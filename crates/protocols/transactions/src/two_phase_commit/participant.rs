@@ -309,7 +309,7 @@ impl Role for Participant {
                     self.vote_no(transaction, turn);
                 }
             }
-            Timer::Votes(_) | Timer::Retry(_) | Timer::Answer(_) => {}
+            Timer::Votes(_) | Timer::Retry(_) | Timer::ResponseTimeout(_) => {}
         }
     }
 
@@ -319,7 +319,7 @@ impl Role for Participant {
     }
 
     /// `force-commit` and `force-abort`: an operator's heuristic decision on a prepared transaction.
-    fn intervene(&mut self, key: &str, arguments: &[u32], turn: &mut Turn<Self>) -> bool {
+    fn on_custom_fault(&mut self, key: &str, arguments: &[u32], turn: &mut Turn<Self>) -> bool {
         let (outcome, transaction) = match (key, arguments) {
             ("force-commit", [transaction]) => (Outcome::Commit, Transaction(*transaction)),
             ("force-abort", [transaction]) => (Outcome::Abort, Transaction(*transaction)),
@@ -332,27 +332,27 @@ impl Role for Participant {
         prepared
     }
 
-    fn face(&self, disk: &Stored) -> NodeStatus {
+    fn status(&self, disk: &Stored) -> NodeStatus {
         let any = |wanted: fn(TransactionState) -> bool| self.database.open().any(|(_, state)| wanted(state));
         if self.database.first_in_doubt(disk).is_some() {
-            NodeStatus { word: Text::new("prepared", "已准备"), mood: StatusKind::Holding }
+            NodeStatus { word: Text::new("prepared", "已准备"), kind: StatusKind::Holding }
         } else if any(|state| matches!(state, TransactionState::Deciding(Outcome::Commit))) {
-            NodeStatus { word: Text::new("committing", "提交中"), mood: StatusKind::Busy }
+            NodeStatus { word: Text::new("committing", "提交中"), kind: StatusKind::Busy }
         } else if any(|state| matches!(state, TransactionState::Deciding(Outcome::Abort))) {
-            NodeStatus { word: Text::new("rolling back", "回滚中"), mood: StatusKind::Busy }
+            NodeStatus { word: Text::new("rolling back", "回滚中"), kind: StatusKind::Busy }
         } else if any(|state| matches!(state, TransactionState::Working | TransactionState::Prepared)) {
-            NodeStatus { word: Text::new("working", "执行中"), mood: StatusKind::Busy }
+            NodeStatus { word: Text::new("working", "执行中"), kind: StatusKind::Busy }
         } else if any(|state| matches!(state, TransactionState::Waiting(_))) {
-            NodeStatus { word: Text::new("lock wait", "等锁"), mood: StatusKind::Waiting }
+            NodeStatus { word: Text::new("lock wait", "等锁"), kind: StatusKind::Waiting }
         } else {
             match self.database.latest_decided(disk).map(|(_, outcome)| outcome) {
                 Some(Outcome::Commit) => {
-                    NodeStatus { word: Text::new("committed", "已提交"), mood: StatusKind::Decided(Outcome::Commit) }
+                    NodeStatus { word: Text::new("committed", "已提交"), kind: StatusKind::Decided(Outcome::Commit) }
                 }
                 Some(Outcome::Abort) => {
-                    NodeStatus { word: Text::new("aborted", "已回滚"), mood: StatusKind::Decided(Outcome::Abort) }
+                    NodeStatus { word: Text::new("aborted", "已回滚"), kind: StatusKind::Decided(Outcome::Abort) }
                 }
-                None => NodeStatus { word: Text::new("idle", "空闲"), mood: StatusKind::Idle },
+                None => NodeStatus { word: Text::new("idle", "空闲"), kind: StatusKind::Idle },
             }
         }
     }

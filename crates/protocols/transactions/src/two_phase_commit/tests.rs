@@ -51,7 +51,7 @@ fn a_coordinator_crash_leaves_all_participants_in_doubt_with_locks_held() {
             scene.nodes[participant.index()].conditions.iter().map(|condition| condition.kind).collect();
         assert_eq!(kinds, [ConditionKind::Holds, ConditionKind::InDoubt]);
     }
-    assert!(scene.nodes[COORDINATOR.index()].face.is_none(), "the coordinator is down");
+    assert!(scene.nodes[COORDINATOR.index()].role_status.is_none(), "the coordinator is down");
 }
 
 #[test]

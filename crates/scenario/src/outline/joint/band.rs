@@ -35,7 +35,7 @@ fn injects(source: Source, row: &Row, faults: &[&Fault]) -> bool {
             fault.is_some_and(|it| !matches!(it, Fault::Duplicate { .. }) || has_second_delivery(source, row, message))
         }
         Item::Local(event) => match source.kind(event) {
-            StepKind::Strike(index) => {
+            StepKind::Inject(index) => {
                 source.run.scenario.faults.get(usize::from(index)).is_some_and(|fault| faults.contains(&fault))
             }
             _ => false,

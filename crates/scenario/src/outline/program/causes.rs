@@ -36,7 +36,7 @@ fn item(source: Source, index: usize) -> Option<Item> {
     let fault = run.scenario.faults.get(index)?;
     let Some(name) = fault.message() else {
         let injection = (0..run.len())
-            .find(|event| matches!(source.kind(*event), StepKind::Strike(own) if usize::from(own) == index))?;
+            .find(|event| matches!(source.kind(*event), StepKind::Inject(own) if usize::from(own) == index))?;
         return Some(Item::Local(injection));
     };
 

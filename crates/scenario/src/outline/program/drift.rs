@@ -11,7 +11,8 @@ impl Source<'_> {
     pub(super) fn drift(self, fires: EventIndex) -> Option<Text> {
         let run = self.run;
         let node = self.node_of(fires)?;
-        let mut own = run.scenario.faults.iter().zip(&run.trace.struck).filter(|(fault, _)| fault.node() == Some(node));
+        let mut own =
+            run.scenario.faults.iter().zip(&run.trace.injected).filter(|(fault, _)| fault.node() == Some(node));
         let ((Fault::ClockRate { error_ppm, .. }, steps), None) = (own.next()?, own.next()) else { return None };
 
         let set = self.at(self.timer_set(fires)?);

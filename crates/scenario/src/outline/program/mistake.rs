@@ -28,7 +28,7 @@ pub(super) fn of(source: Source, fixed: &Run, switch: &str) -> Option<Mistake> {
     let activities = &diagnosis::replay(&TracedProgram::of(&fixed.topology)?, fixed);
     let differences = difference::all(source, Fixed { run: fixed, activities }, switch);
 
-    let faults = run.scenario.faults.iter().zip(&run.trace.struck).filter(|(fault, _)| run.is_harmful(fault));
+    let faults = run.scenario.faults.iter().zip(&run.trace.injected).filter(|(fault, _)| run.is_harmful(fault));
     let injected = faults.filter_map(|(_, steps)| Some(run.trace.event_of(*steps.first()?)));
     let first_fault = injected.clone().min();
     let (earlier, later): (Vec<_>, Vec<_>) = differences.iter().partition(|it| Some(it.event) < first_fault);

@@ -110,12 +110,12 @@ impl<'a> Draw<'a> {
             Reset => self.reset(),
             ClockJump => self.clock_jump(),
             ClockRate => self.clock_rate(),
-            Intervention => self.custom_fault(source),
+            CustomFault => self.custom_fault(source),
         }
     }
 
     fn crash(&mut self, kind: FaultKind) -> Option<Drawn> {
-        let (node, place, begins) = self.node_point()?;
+        let (node, injection_point, begins) = self.node_point()?;
         // A quick restart meets the messages and timeouts from before the crash.
         let limit = self.setup.space.assumptions.downtime_max;
         let downtime = if self.random.one_in(3) { self.brief() } else { self.duration(begins, limit) };
@@ -124,9 +124,9 @@ impl<'a> Draw<'a> {
         let fault = match kind {
             FaultKind::PowerLoss => {
                 let kept = if self.random.one_in(2) { 0 } else { self.random.below(KEPT_WRITES_LIMIT) };
-                Fault::PowerLoss { node, place, kept: kept as u32 }
+                Fault::PowerLoss { node, injection_point, kept: kept as u32 }
             }
-            _ => Fault::Crash { node, place },
+            _ => Fault::Crash { node, injection_point },
         };
         Some(Drawn::lasting(downtime, begins, fault))
     }
@@ -135,20 +135,20 @@ impl<'a> Draw<'a> {
     fn restart(&mut self) -> Option<Drawn> {
         let node = self.random.among(&self.setup.crashed_nodes())?;
         let at = self.instant();
-        Some(Drawn::lasting(Span::ZERO, at, Fault::Restart { node, place: InjectionPoint::At(at) }))
+        Some(Drawn::lasting(Span::ZERO, at, Fault::Restart { node, injection_point: InjectionPoint::At(at) }))
     }
 
     fn pause(&mut self) -> Option<Drawn> {
-        let (node, place, begins) = self.node_point()?;
+        let (node, injection_point, begins) = self.node_point()?;
         let lasting = self.duration(begins, self.setup.space.assumptions.pause_max);
-        Some(Drawn::lasting(lasting, begins, Fault::Pause { node, place, lasting }))
+        Some(Drawn::lasting(lasting, begins, Fault::Pause { node, injection_point, lasting }))
     }
 
     fn stall(&mut self) -> Option<Drawn> {
         let site = self.site(&|site| matches!(site.anchor, Anchor::Writes(_)))?;
         let begins = site.step.at;
-        let place = InjectionPoint::After(site.anchor);
-        let fault = Fault::Intervention { node: site.node(), place, key: STALL, arguments: Vec::new() };
+        let injection_point = InjectionPoint::After(site.anchor);
+        let fault = Fault::CustomFault { node: site.node(), injection_point, key: STALL, arguments: Vec::new() };
         Some(Drawn::lasting(self.duration(begins, None), begins, fault))
     }
 
@@ -240,11 +240,11 @@ impl<'a> Draw<'a> {
     }
 
     fn clock_jump(&mut self) -> Option<Drawn> {
-        let (node, place, begins) = self.node_point()?;
+        let (node, injection_point, begins) = self.node_point()?;
         // Unlike a long pause, a large jump does not make the run longer.
         let size = if self.random.one_in(2) { self.long() } else { self.duration(begins, None) };
         let by_micros = self.random.signed(size.as_micros());
-        Some(Drawn::lasting(Span::ZERO, begins, Fault::ClockJump { node, place, by_micros }))
+        Some(Drawn::lasting(Span::ZERO, begins, Fault::ClockJump { node, injection_point, by_micros }))
     }
 
     fn clock_rate(&mut self) -> Option<Drawn> {
@@ -256,7 +256,7 @@ impl<'a> Draw<'a> {
         // Drift adds up, so it matters most if it begins early.
         let earliest = self.scope.from.map_or(Instant::START, |from| from + TICK);
         let at = if self.random.one_in(2) { earliest } else { self.instant() };
-        let fault = Fault::ClockRate { node: self.node(), place: InjectionPoint::At(at), error_ppm };
+        let fault = Fault::ClockRate { node: self.node(), injection_point: InjectionPoint::At(at), error_ppm };
         (most > 0).then_some(Drawn::lasting(Span::ZERO, at, fault))
     }
 
@@ -266,7 +266,7 @@ impl<'a> Draw<'a> {
         let node = self.random.among(&nodes.collect::<Vec<_>>())?;
 
         let site = if self.random.one_in(3) { self.site(&|site| site.node() == node) } else { None };
-        let (place, begins) = match site {
+        let (injection_point, begins) = match site {
             Some(site) => (self.side_of(site), site.step.at),
             None => {
                 let at = self.instant();
@@ -275,7 +275,11 @@ impl<'a> Draw<'a> {
         };
 
         let arguments = custom.arguments.iter().map(|argument| self.argument(argument)).collect();
-        Some(Drawn::lasting(Span::ZERO, begins, Fault::Intervention { node, place, key: custom.key, arguments }))
+        Some(Drawn::lasting(
+            Span::ZERO,
+            begins,
+            Fault::CustomFault { node, injection_point, key: custom.key, arguments },
+        ))
     }
 
     fn argument(&mut self, argument: &Argument) -> u32 {

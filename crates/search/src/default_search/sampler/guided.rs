@@ -11,7 +11,7 @@
 
 use super::draw::Draw;
 use super::random::Random;
-use super::variation::{Aim, Variation, meetings};
+use super::variation::{Focus, Variation, meetings};
 use super::{LONG_SHARE, Sampler, identity, open_choices};
 use crate::default_search::candidate::Candidate;
 use crate::default_search::choices::Occasion;
@@ -113,7 +113,7 @@ impl Guided {
         setup: &Setup,
         scope: Scope,
         durations: &Durations,
-        aim: Aim,
+        focus: Focus,
     ) -> Option<Candidate> {
         if self.batch.left == 0 || self.batch.steps > BATCH_STEPS {
             self.batch = Batch { parent: self.choose(), left: VARIATIONS, ..Batch::default() };
@@ -129,7 +129,7 @@ impl Guided {
         let usual = &sampler.usual;
         let draw = Draw { random: &mut self.random, setup, scope, durations, usual, sites, previous, allows_long };
         let Batch { meetings, choices, .. } = &self.batch;
-        let mut variation = Variation { draw, sampler, aim, parent: &parent.candidate, other, meetings, choices };
+        let mut variation = Variation { draw, sampler, focus, parent: &parent.candidate, other, meetings, choices };
 
         let mut attempts = (0..ATTEMPTS).filter_map(|_| variation.candidate());
         let candidate = attempts.find(|it| {

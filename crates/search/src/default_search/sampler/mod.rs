@@ -25,7 +25,7 @@ use std::collections::BTreeSet;
 use std::rc::Rc;
 
 pub(super) use guided::Guided;
-pub(super) use variation::Aim;
+pub(super) use variation::Focus;
 
 /// The most kinds of fault in one trial.
 const KINDS_MAX: usize = 4;
@@ -91,7 +91,7 @@ fn weight(kind: FaultKind) -> usize {
     match kind {
         Crash => 5,
         Delay | Pause | Partition => 3,
-        Drop | Duplicate | Reset | ClockJump | Intervention => 2,
+        Drop | Duplicate | Reset | ClockJump | CustomFault => 2,
         Restart | PowerLoss | OneWayPartition | SlowLink | DiskStall | ClockRate => 1,
     }
 }

@@ -35,7 +35,7 @@ const FINEST_CHANGE: u64 = 256;
 
 /// What a proof leaves out, apart from what any fault may lead to.
 #[derive(Clone, Copy)]
-pub(in crate::default_search) struct Aim {
+pub(in crate::default_search) struct Focus {
     pub races: bool,
     pub drift: bool,
 }
@@ -44,7 +44,7 @@ pub(super) struct Variation<'a> {
     /// In the parent's run.
     pub draw: Draw<'a>,
     pub sampler: &'a Sampler,
-    pub aim: Aim,
+    pub focus: Focus,
     pub parent: &'a Candidate,
     /// Another run that holds a record.
     pub other: &'a Candidate,
@@ -93,11 +93,11 @@ impl<'a> Variation<'a> {
         let has_slow_link = self.parent.faults.iter().any(|fault| matches!(fault, Fault::SlowLink { .. }));
         let random = &mut *self.draw.random;
 
-        let mut candidate = if self.aim.races && random.one_in(if self.meetings.is_empty() { 16 } else { 3 }) {
+        let mut candidate = if self.focus.races && random.one_in(if self.meetings.is_empty() { 16 } else { 3 }) {
             self.preempted()?
-        } else if self.aim.races && random.one_in(5) {
+        } else if self.focus.races && random.one_in(5) {
             self.brought_together(has_room)?
-        } else if self.aim.drift && random.one_in(32) {
+        } else if self.focus.drift && random.one_in(32) {
             self.prolonged()?
         } else if !self.sampler.actions.is_empty() && random.one_in(4) {
             self.draw.candidate(&self.sampler.actions)?
@@ -238,8 +238,11 @@ impl<'a> Variation<'a> {
         let sent = sites.iter().position(|site| site.anchor == Anchor::Sends(message))?;
         let mut before = sites[..sent].iter().rev().take_while(|site| site.step.at == sites[sent].step.at);
         let cause = before.find(|site| site.is_event() && site.node() == message.from).unwrap_or(&sites[sent]);
-        let pause =
-            |site: &Site| Fault::Pause { node: site.node(), place: InjectionPoint::Before(site.anchor), lasting };
+        let pause = |site: &Site| Fault::Pause {
+            node: site.node(),
+            injection_point: InjectionPoint::Before(site.anchor),
+            lasting,
+        };
         let (fault, kind) = match self.draw.random.below(4) {
             0 => (Fault::Delay { message, by: lasting }, FaultKind::Delay),
             1 => (pause(first), FaultKind::Pause),
@@ -264,8 +267,8 @@ impl<'a> Variation<'a> {
         let millis = millis.min(MILLIS_MAX.into());
 
         let arguments = vec![step, millis as u32];
-        let preemption = Fault::Intervention { node, place: InjectionPoint::At(at), key: PREEMPT, arguments };
-        Some(self.with(preemption, FaultKind::Intervention, at, Span::millis(millis)))
+        let preemption = Fault::CustomFault { node, injection_point: InjectionPoint::At(at), key: PREEMPT, arguments };
+        Some(self.with(preemption, FaultKind::CustomFault, at, Span::millis(millis)))
     }
 
     /// The same faults in a longer run.

@@ -48,7 +48,7 @@ fn a_forked_run_equals_a_fresh_run_of_its_faults() {
         let budget = Budget::up_to(in_all, kinds);
         let mut search = Search::new(SearchParameters {
             budget,
-            aim: StopCondition::Each,
+            stop_condition: StopCondition::Each,
             merging: false,
             ..SearchParameters::of(link.scenario)
         });
@@ -60,7 +60,7 @@ fn a_forked_run_equals_a_fresh_run_of_its_faults() {
         let seed = search.parameters.scenario.seed;
         let until = search.trial.until();
         let mut runs = 0;
-        while search.progress.standing == SearchStatus::Searching && search.progress.runs < 1_500 {
+        while search.progress.status == SearchStatus::Searching && search.progress.runs < 1_500 {
             let depth = search.branches.len();
             search.step();
             let Some(forked) = search.branches.last().filter(|_| search.branches.len() > depth) else { continue };

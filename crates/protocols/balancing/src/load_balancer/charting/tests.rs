@@ -6,8 +6,8 @@ use faultline_scenario::catalogue::Listed;
 use faultline_scenario::run::Run;
 
 fn run(id: &str) -> Run {
-    let entry = LoadBalancer.entries().iter().find(|entry| entry.id == id).unwrap();
-    Run::of(Listed { protocol: &LoadBalancer, entry }.scenario())
+    let scenario_spec = LoadBalancer.scenarios().iter().find(|scenario_spec| scenario_spec.id == id).unwrap();
+    Run::of(Listed { protocol: &LoadBalancer, scenario_spec }.scenario())
 }
 
 fn chart(run: &Run, id: &str) -> Chart {
@@ -22,7 +22,7 @@ fn last(chart: &Chart, series: usize) -> Option<u64> {
 #[test]
 fn in_flight_and_queue_charts_match_the_panel() {
     let mut compared = 0;
-    for entry in LoadBalancer.entries() {
+    for entry in LoadBalancer.scenarios() {
         let run = run(entry.id);
         // With this mistake the panel shows the balancer's wrong count, and the chart the true one.
         if run.scenario.values.choice("mistake") == "never-uncounts" || run.len() > 2_000 {

@@ -22,8 +22,8 @@ impl Server {
     /// Steps down to follower.
     pub(super) fn follow(&mut self, leader: Option<NodeId>, turn: &mut Turn<Server>) {
         self.leader = leader;
-        if let ServerState::Leader(_) = std::mem::replace(&mut self.standing, ServerState::Follower) {
-            turn.cancel(Timer::Beat);
+        if let ServerState::Leader(_) = std::mem::replace(&mut self.state, ServerState::Follower) {
+            turn.cancel(Timer::Heartbeat);
         }
         self.reset_election_timeout(turn);
     }

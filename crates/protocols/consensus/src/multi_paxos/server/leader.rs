@@ -24,7 +24,7 @@ impl Server {
         if self.is(Mistake::NothingPrepared) {
             return self.become_leader(candidacy, turn);
         }
-        self.standing = ServerState::Candidate(candidacy);
+        self.state = ServerState::Candidate(candidacy);
         let first = self.applied + 1;
         self.others(me).for_each(|server| turn.send(server, Message::Prepare { number, first }));
     }
@@ -52,7 +52,7 @@ impl Server {
         turn: &mut Turn<Server>,
     ) {
         let uses_reports = !self.is(Mistake::OwnReportOnly) && !self.is(Mistake::ReportsIgnored);
-        let (own, promised, reports) = match &mut self.standing {
+        let (own, promised, reports) = match &mut self.state {
             ServerState::Candidate(candidacy) => (candidacy.number, &mut candidacy.promised, &mut candidacy.reports),
             ServerState::Leader(leadership) => (leadership.number, &mut leadership.promised, &mut leadership.reports),
             ServerState::Follower => return,
@@ -65,7 +65,7 @@ impl Server {
         if let Some(snapshot) = snapshot {
             self.install(snapshot, turn);
         }
-        match &self.standing {
+        match &self.state {
             ServerState::Candidate(candidacy) if self.voters().tally(candidacy.promised, 0) == Tally::Won => {
                 let candidacy = candidacy.clone();
                 self.become_leader(candidacy, turn);
@@ -77,7 +77,7 @@ impl Server {
     /// Handles a rejection: steps down and backs off.
     pub(super) fn on_reject(&mut self, promised: Number, turn: &mut Turn<Server>) {
         self.round = self.round.max(promised.round);
-        let own = match &self.standing {
+        let own = match &self.state {
             ServerState::Follower => return,
             ServerState::Candidate(candidacy) => candidacy.number,
             ServerState::Leader(leadership) => leadership.number,
@@ -92,7 +92,7 @@ impl Server {
         if self.is(Mistake::ReportsIgnored) {
             candidacy.reports = Reports::default();
         }
-        self.standing = ServerState::Leader(Leadership::new(candidacy, self.applied + 1));
+        self.state = ServerState::Leader(Leadership::new(candidacy, self.applied + 1));
         self.leader = Some(turn.me());
         turn.cancel(Timer::Election);
         self.on_heartbeat_timer(turn);
@@ -108,7 +108,7 @@ impl Server {
 
     /// Queues a command for the next available slot.
     pub(super) fn enqueue(&mut self, command: Command, turn: &mut Turn<Server>) {
-        if let ServerState::Leader(leadership) = &mut self.standing {
+        if let ServerState::Leader(leadership) = &mut self.state {
             leadership.queue.push_back(command);
             self.fill_slots(turn);
         }
@@ -116,14 +116,14 @@ impl Server {
 
     /// Proposes reported commands, then new ones, within the window and only in slots whose voters have promised.
     pub(super) fn fill_slots(&mut self, turn: &mut Turn<Server>) {
-        if let ServerState::Leader(leadership) = &mut self.standing {
+        if let ServerState::Leader(leadership) = &mut self.state {
             // As a follower it may have learned slots beyond a gap.
             leadership.next = leadership.next.max(self.applied + 1);
         }
         let new_first = self.is(Mistake::NewCommandsFirst);
         let before = self.next();
         while self.may_propose() {
-            let ServerState::Leader(leadership) = &mut self.standing else { break };
+            let ServerState::Leader(leadership) = &mut self.state else { break };
             let slot = leadership.next;
             let reported = leadership.reports.command(slot).filter(|_| !new_first || leadership.queue.is_empty());
             let Some(command) = reported.or_else(|| leadership.queue.pop_front()) else { break };
@@ -146,7 +146,7 @@ impl Server {
 
     /// Proposes in the next free slot, replicating in parallel with its own write.
     fn propose(&mut self, command: Command, turn: &mut Turn<Server>) {
-        let ServerState::Leader(leadership) = &mut self.standing else { return };
+        let ServerState::Leader(leadership) = &mut self.state else { return };
         let number = leadership.number;
         let slot = leadership.next;
         let chosen = self.applied;
@@ -161,7 +161,7 @@ impl Server {
     pub(super) fn count_own_acceptances(&mut self, turn: &mut Turn<Server>) {
         let me = turn.me();
         let disk = turn.disk();
-        let ServerState::Leader(leadership) = &mut self.standing else { return };
+        let ServerState::Leader(leadership) = &mut self.state else { return };
         let is_durable = |slot: &u32| disk.accepted.get(slot).is_some_and(|own| own.number == leadership.number);
         let own: Vec<u32> = leadership.open.keys().copied().filter(is_durable).collect();
         for slot in own {
@@ -171,7 +171,7 @@ impl Server {
     }
 
     pub(super) fn on_accepted(&mut self, from: NodeId, number: Number, slot: u32, turn: &mut Turn<Server>) {
-        if let ServerState::Leader(leadership) = &mut self.standing
+        if let ServerState::Leader(leadership) = &mut self.state
             && leadership.number == number
         {
             leadership.accepted(slot, from);
@@ -181,7 +181,7 @@ impl Server {
 
     /// A command is chosen once a majority has accepted it under one number.
     fn mark_chosen(&mut self, turn: &mut Turn<Server>) {
-        let ServerState::Leader(leadership) = &self.standing else { return };
+        let ServerState::Leader(leadership) = &self.state else { return };
         for slot in leadership.chosen(&self.groups) {
             self.ahead.insert(slot);
         }
@@ -192,9 +192,9 @@ impl Server {
 
     /// Sends a heartbeat and schedules the next.
     pub(super) fn on_heartbeat_timer(&mut self, turn: &mut Turn<Server>) {
-        if let ServerState::Leader(leadership) = &mut self.standing {
+        if let ServerState::Leader(leadership) = &mut self.state {
             leadership.record_heartbeat();
-            turn.set(Timer::Beat, self.settings.beat);
+            turn.set(Timer::Heartbeat, self.settings.heartbeat_interval);
             self.broadcast_heartbeat(turn);
             self.finish_change(turn);
         }
@@ -203,7 +203,7 @@ impl Server {
     /// Starts a heartbeat round.
     pub(super) fn broadcast_heartbeat(&mut self, turn: &mut Turn<Server>) {
         let chosen = self.applied;
-        let ServerState::Leader(leadership) = &mut self.standing else { return };
+        let ServerState::Leader(leadership) = &mut self.state else { return };
         let number = leadership.number;
         let below = leadership.below();
         let round = leadership.broadcast_round(turn.me(), turn.now());
@@ -222,7 +222,7 @@ impl Server {
         turn: &mut Turn<Server>,
     ) {
         let chosen = self.applied;
-        let ServerState::Leader(leadership) = &mut self.standing else { return };
+        let ServerState::Leader(leadership) = &mut self.state else { return };
         if leadership.number != number {
             return;
         }

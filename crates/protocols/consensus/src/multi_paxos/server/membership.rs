@@ -50,7 +50,7 @@ impl Server {
     pub(super) fn finish_change(&mut self, turn: &mut Turn<Server>) {
         self.prepare_new_members(turn);
         let (Some(from), next) = (self.groups.next_change(self.applied), self.next()) else { return };
-        if let ServerState::Leader(leadership) = &mut self.standing
+        if let ServerState::Leader(leadership) = &mut self.state
             && leadership.queue.is_empty()
         {
             leadership.queue.extend((next..from).map(|_| Command::Nothing));

@@ -32,8 +32,7 @@ pub struct Server {
     /// The durable state, including writes that await fsync.
     pub written: Disk,
     /// The state.
-    #[doc(alias = "state")]
-    pub standing: ServerState,
+    pub state: ServerState,
     /// The leader that it follows.
     leader: Option<NodeId>,
     /// The expiry of the lease that it granted.
@@ -57,7 +56,7 @@ impl Server {
     }
 
     pub fn leadership(&self) -> Option<&Leadership> {
-        if let ServerState::Leader(leadership) = &self.standing { Some(leadership) } else { None }
+        if let ServerState::Leader(leadership) = &self.state { Some(leadership) } else { None }
     }
 
     /// The next free slot, if it leads.
@@ -106,7 +105,7 @@ impl Server {
         let in_any_order = self.is(Mistake::OutOfOrder);
         while let Some(slot) = self.ahead.first().copied().filter(|slot| in_any_order || *slot == self.applied + 1) {
             self.ahead.remove(&slot);
-            if let ServerState::Leader(leadership) = &mut self.standing {
+            if let ServerState::Leader(leadership) = &mut self.state {
                 leadership.open.remove(&slot);
             }
             self.applied = self.applied.max(slot);
@@ -131,7 +130,7 @@ impl Server {
                 let response = if is_chosen {
                     Message::Value { number, value }
                 } else {
-                    Message::Elsewhere { number, leader: self.leader }
+                    Message::NotLeader { number, leader: self.leader }
                 };
                 turn.send(client, response);
             }
@@ -162,7 +161,7 @@ impl Server {
             self.counter = snapshot.counter.clone();
             self.groups = snapshot.groups.clone();
             self.ahead.retain(|slot| *slot > snapshot.slots);
-            if let ServerState::Leader(leadership) = &mut self.standing {
+            if let ServerState::Leader(leadership) = &mut self.state {
                 leadership.skip(snapshot.slots);
             }
             self.apply(turn);
@@ -174,7 +173,7 @@ impl Server {
         let Request { client, number } = request;
         if self.leadership().is_none() {
             let leader = self.leader;
-            return turn.send(client, Message::Elsewhere { number, leader });
+            return turn.send(client, Message::NotLeader { number, leader });
         }
         match command {
             Command::Read(_) if self.settings.reads != Reads::Log => self.read(request, turn),
@@ -202,7 +201,7 @@ impl Role for Server {
             settings: *settings,
             round: written.promised.map_or(0, |number| number.round),
             written,
-            standing: ServerState::Follower,
+            state: ServerState::Follower,
             leader: None,
             // It may have granted a lease before it crashed.
             bound: Some(turn.now().after(settings.lease)).filter(|_| !is_first_start),
@@ -250,15 +249,15 @@ impl Role for Server {
                 let request = Request { client: from, number: *number };
                 self.serve(Command::Read(request), request, turn);
             }
-            Message::Value { .. } | Message::Elsewhere { .. } => {}
+            Message::Value { .. } | Message::NotLeader { .. } => {}
         }
     }
 
     fn fire(&mut self, timer: &Timer, turn: &mut Turn<Server>) {
         match timer {
             Timer::Election => self.prepare(turn),
-            Timer::Beat => self.on_heartbeat_timer(turn),
-            Timer::Next | Timer::Patience => {}
+            Timer::Heartbeat => self.on_heartbeat_timer(turn),
+            Timer::Next | Timer::Timeout => {}
         }
     }
 
@@ -268,7 +267,7 @@ impl Role for Server {
     }
 
     /// `stand` starts an election; `members` changes the configuration.
-    fn intervene(&mut self, key: &str, arguments: &[u32], turn: &mut Turn<Server>) -> bool {
+    fn on_custom_fault(&mut self, key: &str, arguments: &[u32], turn: &mut Turn<Server>) -> bool {
         if let ("members", &[first, last]) = (key, arguments) {
             return self.change_members(numbered(first, last, self.settings.servers), turn);
         }
@@ -285,8 +284,8 @@ impl Role for Server {
         leads.into_iter().collect()
     }
 
-    fn face(&self, _disk: &Disk) -> NodeStatus {
-        match self.standing {
+    fn status(&self, _disk: &Disk) -> NodeStatus {
+        match self.state {
             ServerState::Follower => NodeStatus::new("Follower", "Follower", StatusKind::Idle),
             ServerState::Candidate(_) => NodeStatus::new("Candidate", "Candidate", StatusKind::Waiting),
             ServerState::Leader(_) => NodeStatus::new("Leader", "Leader", StatusKind::Holding),

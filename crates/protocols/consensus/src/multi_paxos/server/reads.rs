@@ -18,7 +18,7 @@ impl Server {
             return self.respond(request, turn);
         }
         self.broadcast_heartbeat(turn);
-        if let ServerState::Leader(leadership) = &mut self.standing {
+        if let ServerState::Leader(leadership) = &mut self.state {
             leadership.reads.push(PendingRead { request, round: leadership.round });
         }
     }
@@ -38,7 +38,7 @@ impl Server {
     pub(super) fn serve_reads(&mut self, turn: &mut Turn<Server>) {
         let voters = self.voters();
         let is_caught_up = self.is_caught_up();
-        let ServerState::Leader(leadership) = &mut self.standing else { return };
+        let ServerState::Leader(leadership) = &mut self.state else { return };
         let confirmed = leadership.confirmed(&voters);
         leadership.forget_rounds(&voters);
         let is_ready = |read: &PendingRead| is_caught_up && read.round <= confirmed;

@@ -81,7 +81,7 @@ fn log_is_behind(me: &Text, from: &Text) -> Text {
 
 /// A response that doesn't decide the election.
 pub fn vote_response(me: &Text, from: &Text, granted: bool, before: &Server, after: &Server) -> Text {
-    match (granted, &before.standing, &after.standing) {
+    match (granted, &before.state, &after.state) {
         (true, RaftState::PreCandidate { .. }, RaftState::Candidate { .. }) => {
             say!("{me} wins the PreVote and becomes a candidate", "{me:#}赢得 PreVote，成为 Candidate")
         }

@@ -94,7 +94,7 @@ fn server(context: &EventContext) -> Option<Text> {
     }
     match step.kind {
         StepKind::Fire(_) => timer(context, context.fired()?, after),
-        StepKind::Strike(_) if after.is_in_sandbox() && (term > before.term() || context.sends("pre-vote")) => {
+        StepKind::Inject(_) if after.is_in_sandbox() && (term > before.term() || context.sends("pre-vote")) => {
             timer(context, &Timer::Election, after)
         }
         StepKind::Durable(_) => durable(context, after),
@@ -103,7 +103,7 @@ fn server(context: &EventContext) -> Option<Text> {
             let from = &context.display_name(message.name.from);
             match message.payload.get()? {
                 Message::PreVote { term, last } => pre_vote(context, from, *term, *last, before),
-                Message::Vote { term, last, .. } => {
+                Message::RequestVote { term, last, .. } => {
                     request_vote(context, message.name.from, *term, *last, (before, after))
                 }
                 Message::PreVoted { granted, .. } | Message::Voted { granted, .. } => {
@@ -137,7 +137,7 @@ fn server(context: &EventContext) -> Option<Text> {
                 } else {
                     say!("{me} has already applied everything in the snapshot", "{me:#}已经应用过快照中的全部日志")
                 }),
-                Message::Lead { .. } => Some(say!(
+                Message::TimeoutNow { .. } => Some(say!(
                     "{me} receives TimeoutNow: {from} is transferring leadership to it",
                     "{me:#}收到 TimeoutNow：{from:#}要把 Leader 身份转移给它"
                 )),
@@ -202,7 +202,7 @@ fn unchecked_commit(context: &EventContext, before: &Server, after: &Server) -> 
 fn timer(context: &EventContext, fired: &Timer, after: &Server) -> Option<Text> {
     let me = context.display_name(context.step().node);
     let term = after.term();
-    match (fired, &after.standing) {
+    match (fired, &after.state) {
         (Timer::Election, RaftState::PreCandidate { .. }) => {
             Some(say!("{me} times out waiting for a leader and sends PreVote", "{me:#}选举超时，发起 PreVote"))
         }
@@ -210,7 +210,7 @@ fn timer(context: &EventContext, fired: &Timer, after: &Server) -> Option<Text> 
             "{me} times out, becomes a candidate for term {term} and votes for itself",
             "{me:#}选举超时，成为任期 {term} 的 Candidate，并投票给自己"
         )),
-        (Timer::Beat, RaftState::Leader(_)) => {
+        (Timer::Heartbeat, RaftState::Leader(_)) => {
             Some(say!("{me} sends heartbeats to its followers", "{me:#}向 Follower 发送心跳"))
         }
         (Timer::HandOver, _) => Some(say!(
@@ -229,7 +229,7 @@ fn durable(context: &EventContext, after: &Server) -> Option<Text> {
     let me = context.display_name(context.step().node);
     let sent = context.sent::<Message>().map(|(_, message)| message).next();
     match (context.durable::<Record>()?, sent) {
-        (_, Some(Message::Vote { .. })) => Some(say!(
+        (_, Some(Message::RequestVote { .. })) => Some(say!(
             "{me} has persisted its term and vote, and sends RequestVote",
             "{me:#}已将任期和投票记录落盘，随后发送 RequestVote"
         )),
@@ -409,17 +409,17 @@ fn client_request(context: &EventContext, from: &Text, before: &Server, after: &
     let me = context.display_name(context.step().node);
     let last = after.written.log.last().index;
     match context.sent::<Message>().map(|(_, response)| response).next() {
-        Some(Message::Elsewhere { leader: Some(leader), .. }) => {
+        Some(Message::NotLeader { leader: Some(leader), .. }) => {
             let leader = context.display_name(*leader);
             Some(say!(
                 "{me} is not the leader and redirects {from} to {leader}",
                 "{me:#}不是 Leader，把{from:#}重定向到{leader:#}"
             ))
         }
-        Some(Message::Elsewhere { .. }) if after.leadership().is_some() => {
+        Some(Message::NotLeader { .. }) if after.leadership().is_some() => {
             Some(say!("{me} is transferring leadership and rejects the request", "{me:#}正在转移 Leader，拒绝请求"))
         }
-        Some(Message::Elsewhere { .. }) => Some(say!(
+        Some(Message::NotLeader { .. }) => Some(say!(
             "{me} is not the leader and doesn't know which server is",
             "{me:#}不是 Leader，也不知道 Leader 是谁"
         )),

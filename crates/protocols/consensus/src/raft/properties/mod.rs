@@ -351,7 +351,7 @@ fn leader_stability(support: &mut SortedMap<NodeId, Support>, view: &View) -> Mo
 fn lease_revocation(transfers: &mut SortedMap<NodeId, (u32, NodeId)>, view: &View) -> MonitorOutput {
     let me = view.step.node;
     if let Some(sent) = view.sent()
-        && let Some(Message::Lead { term }) = sent.payload.get()
+        && let Some(Message::TimeoutNow { term }) = sent.payload.get()
     {
         transfers.insert(me, (*term, sent.name.to));
     }

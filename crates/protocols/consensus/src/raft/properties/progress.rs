@@ -50,7 +50,9 @@ impl ElectionState {
             ));
         }
         let (from, request) = view.delivered().and_then(|message| Some((message.name.from, message.payload.get()?)))?;
-        let (&Message::PreVote { term, last } | &Message::Vote { term, last, .. }) = request else { return None };
+        let (&Message::PreVote { term, last } | &Message::RequestVote { term, last, .. }) = request else {
+            return None;
+        };
         let is_up_to_date = last >= server.written.log.last();
         let has_vote = server.written.vote == Some(from);
         // A server with a leader may ignore the request. Stepping down and granting a vote both reset the timer.
@@ -88,7 +90,7 @@ impl ElectionState {
 }
 
 fn is_candidate(server: &Server) -> bool {
-    matches!(server.standing, RaftState::Candidate { .. })
+    matches!(server.state, RaftState::Candidate { .. })
 }
 
 pub fn election_progress(states: &mut SortedMap<NodeId, ElectionState>, view: &View) -> MonitorOutput {

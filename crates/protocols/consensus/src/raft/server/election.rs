@@ -37,7 +37,7 @@ impl Server {
 
     /// Leader stickiness: a vote request is ignored, term included, unless it is part of a leadership transfer.
     pub(super) fn ignores_vote_request(&self, message: &Message, turn: &Turn<Server>) -> bool {
-        let is_disruptive = matches!(message, Message::PreVote { .. } | Message::Vote { by_request: false, .. });
+        let is_disruptive = matches!(message, Message::PreVote { .. } | Message::RequestVote { by_request: false, .. });
         is_disruptive && self.settings.ignores_votes && self.has_recent_leader(turn.now())
     }
 
@@ -50,7 +50,7 @@ impl Server {
             return self.start_election(false, turn);
         }
         self.become_follower(None, turn);
-        self.standing = RaftState::PreCandidate { votes: set(turn.me()) };
+        self.state = RaftState::PreCandidate { votes: set(turn.me()) };
         self.reset_election_timer(turn);
         self.sync_if_dirty(turn);
         let term = self.term() + 1;
@@ -65,11 +65,12 @@ impl Server {
         let term = self.term() + 1;
         self.become_follower(None, turn);
         self.write(Record::Term { term, vote: Some(me) }, turn);
-        self.standing = RaftState::Candidate { votes: set(me), refused: 0 };
+        self.state = RaftState::Candidate { votes: set(me), refused: 0 };
         self.reset_election_timer(turn);
         turn.fsync();
         let last = self.written.log.last();
-        self.peers(me).for_each(|server| turn.send(server, Message::Vote { term, last, by_request: is_transfer }));
+        self.peers(me)
+            .for_each(|server| turn.send(server, Message::RequestVote { term, last, by_request: is_transfer }));
         self.count_votes(turn);
     }
 
@@ -91,7 +92,7 @@ impl Server {
 
     pub(super) fn on_pre_vote_response(&mut self, from: NodeId, term: u32, granted: bool, turn: &mut Turn<Server>) {
         let counts = granted && term == self.term() + 1;
-        if let RaftState::PreCandidate { votes } = &mut self.standing
+        if let RaftState::PreCandidate { votes } = &mut self.state
             && counts
         {
             *votes |= set(from);
@@ -100,7 +101,7 @@ impl Server {
     }
 
     fn count_pre_votes(&mut self, turn: &mut Turn<Server>) {
-        if let RaftState::PreCandidate { votes } = self.standing
+        if let RaftState::PreCandidate { votes } = self.state
             && self.voters().tally(votes, 0) == Tally::Won
         {
             self.start_election(false, turn);
@@ -128,7 +129,7 @@ impl Server {
 
     pub(super) fn on_request_vote_response(&mut self, from: NodeId, term: u32, granted: bool, turn: &mut Turn<Server>) {
         let is_current = term == self.term() || self.has_mistake(Mistake::OldVotesCounted);
-        if let RaftState::Candidate { votes, refused } = &mut self.standing
+        if let RaftState::Candidate { votes, refused } = &mut self.state
             && is_current
         {
             *(if granted { votes } else { refused }) |= set(from);
@@ -137,7 +138,7 @@ impl Server {
     }
 
     fn count_votes(&mut self, turn: &mut Turn<Server>) {
-        let RaftState::Candidate { votes, refused } = self.standing else { return };
+        let RaftState::Candidate { votes, refused } = self.state else { return };
         match self.voters().tally(votes, refused) {
             Tally::Won => self.become_leader(votes, turn),
             Tally::Lost => self.become_follower(None, turn),
@@ -149,10 +150,10 @@ impl Server {
         let me = turn.me();
         let mut leadership = Leadership::new(me, votes);
         leadership.add_followers(self.peers(me), self.written.log.last().index, turn.now());
-        self.standing = RaftState::Leader(leadership);
+        self.state = RaftState::Leader(leadership);
         self.leader = Some(me);
         turn.cancel(Timer::Election);
-        turn.set(Timer::Beat, self.settings.beat);
+        turn.set(Timer::Heartbeat, self.settings.heartbeat_interval);
         if self.settings.no_op {
             _ = self.propose(Command::Nothing, turn);
         } else {
@@ -164,7 +165,7 @@ impl Server {
     /// changed.
     pub(super) fn transfer_leadership(&mut self, to: u32, turn: &mut Turn<Server>) -> bool {
         let successor = self.peers(turn.me()).find(|server| u32::from(server.0) == to && self.has_vote(*server));
-        let RaftState::Leader(leadership) = &mut self.standing else { return false };
+        let RaftState::Leader(leadership) = &mut self.state else { return false };
         if to == u32::from(turn.me().0) {
             turn.cancel(Timer::HandOver);
             return leadership.successor.take().is_some();
@@ -189,7 +190,7 @@ impl Server {
             (follower.progress.matched == last).then_some(successor)
         });
         if let Some(successor) = successor {
-            turn.send(successor, Message::Lead { term });
+            turn.send(successor, Message::TimeoutNow { term });
         }
         successor.is_some()
     }
@@ -197,7 +198,7 @@ impl Server {
     /// The leader accepts requests again. Its lease stays revoked, because TimeoutNow may still be in flight.
     pub(super) fn abort_transfer(&mut self) {
         let trusts_lease = self.has_mistake(Mistake::LeaseAfterHandOver);
-        if let RaftState::Leader(leadership) = &mut self.standing {
+        if let RaftState::Leader(leadership) = &mut self.state {
             leadership.successor = None;
             leadership.has_handed_over &= !trusts_lease;
         }

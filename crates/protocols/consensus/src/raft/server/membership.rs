@@ -12,7 +12,7 @@ impl Server {
     /// Makes servers `first` to `last` the target voters. Returns whether the request was accepted.
     pub(super) fn change_members(&mut self, first: u32, last: u32, turn: &mut Turn<Server>) -> bool {
         let wanted = numbered(first, last, self.settings.servers);
-        let RaftState::Leader(leadership) = &mut self.standing else { return false };
+        let RaftState::Leader(leadership) = &mut self.state else { return false };
         leadership.wanted = Some(wanted).filter(|wanted| *wanted != 0);
         self.advance_membership_change(turn);
         wanted != 0

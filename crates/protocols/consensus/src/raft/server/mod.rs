@@ -59,8 +59,7 @@ pub struct Server {
     /// The index of that configuration's entry; 0 if there is none.
     changed_at: u32,
     /// The state.
-    #[doc(alias = "state")]
-    pub standing: RaftState,
+    pub state: RaftState,
     /// The leader of the current term, if known.
     pub leader: Option<NodeId>,
     /// When it last heard from the leader.
@@ -94,7 +93,7 @@ impl Server {
     }
 
     pub fn leadership(&self) -> Option<&Leadership> {
-        if let RaftState::Leader(leadership) = &self.standing { Some(leadership) } else { None }
+        if let RaftState::Leader(leadership) = &self.state { Some(leadership) } else { None }
     }
 
     /// Whether it is a leader with recent responses from a quorum that has not begun a leadership transfer.
@@ -157,8 +156,8 @@ impl Server {
     /// Converts to follower, stepping down if it is the leader.
     fn become_follower(&mut self, leader: Option<NodeId>, turn: &mut Turn<Server>) {
         self.leader = leader;
-        if let RaftState::Leader(_) = std::mem::replace(&mut self.standing, RaftState::Follower) {
-            turn.cancel(Timer::Beat);
+        if let RaftState::Leader(_) = std::mem::replace(&mut self.state, RaftState::Follower) {
+            turn.cancel(Timer::Heartbeat);
             turn.cancel(Timer::HandOver);
             self.reset_election_timer(turn);
         }
@@ -182,7 +181,7 @@ impl Server {
                 let leader = self.leader;
                 // A different ID means that another leader overwrote the request's entry.
                 let response =
-                    if entry == id { Message::Value { number, value } } else { Message::Elsewhere { number, leader } };
+                    if entry == id { Message::Value { number, value } } else { Message::NotLeader { number, leader } };
                 turn.send(client, response);
             }
         }
@@ -222,7 +221,7 @@ impl Server {
         }
         if !self.accepts_requests() {
             let leader = self.leader.filter(|leader| *leader != turn.me());
-            return turn.send(client, Message::Elsewhere { number, leader });
+            return turn.send(client, Message::NotLeader { number, leader });
         }
         match command {
             Command::Read(_) if self.settings.reads != Reads::Log => self.read(request, None, turn),
@@ -249,7 +248,7 @@ impl Role for Server {
             members,
             changed_at,
             written,
-            standing: RaftState::Follower,
+            state: RaftState::Follower,
             leader: None,
             heard: None,
             commit: last.index,
@@ -291,7 +290,7 @@ impl Role for Server {
             // Persist the vote together with the new term, which saves a write.
             let vote = match message {
                 _ if self.has_mistake(Mistake::VoteKept) => self.written.vote,
-                Message::Vote { last, .. } if self.would_vote(*last) => Some(from),
+                Message::RequestVote { last, .. } if self.would_vote(*last) => Some(from),
                 _ => None,
             };
             self.write(Record::Term { term, vote }, turn);
@@ -300,7 +299,7 @@ impl Role for Server {
         match message {
             Message::PreVote { term, last } => self.on_pre_vote(from, *term, *last, turn),
             Message::PreVoted { term, granted } => self.on_pre_vote_response(from, *term, *granted, turn),
-            Message::Vote { term, last, .. } => self.on_request_vote(from, *term, *last, turn),
+            Message::RequestVote { term, last, .. } => self.on_request_vote(from, *term, *last, turn),
             Message::Voted { term, granted } => self.on_request_vote_response(from, *term, *granted, turn),
             Message::Append(append) | Message::Heartbeat(append) => self.on_append_entries(from, append, turn),
             Message::Appended { term, matched, round } => self.on_append_success(from, *term, *matched, *round, turn),
@@ -310,7 +309,7 @@ impl Role for Server {
             Message::Snapshot { term, snapshot, round } => {
                 self.on_install_snapshot(from, *term, snapshot, *round, turn)
             }
-            Message::Lead { term } if *term == self.term() && self.has_vote(turn.me()) => {
+            Message::TimeoutNow { term } if *term == self.term() && self.has_vote(turn.me()) => {
                 self.start_election(true, turn)
             }
             Message::Add { number } => {
@@ -323,16 +322,19 @@ impl Role for Server {
             }
             Message::AskIndex { request, .. } if self.accepts_requests() => self.read(*request, Some(from), turn),
             Message::Index { request, index, .. } => self.on_read_index_response(*request, *index, turn),
-            Message::Lead { .. } | Message::AskIndex { .. } | Message::Value { .. } | Message::Elsewhere { .. } => {}
+            Message::TimeoutNow { .. }
+            | Message::AskIndex { .. }
+            | Message::Value { .. }
+            | Message::NotLeader { .. } => {}
         }
     }
 
     fn fire(&mut self, timer: &Timer, turn: &mut Turn<Server>) {
         match timer {
             Timer::Election => self.on_election_timeout(turn),
-            Timer::Beat => self.on_heartbeat_timer(turn),
+            Timer::Heartbeat => self.on_heartbeat_timer(turn),
             Timer::HandOver => self.abort_transfer(),
-            Timer::Next | Timer::Patience => {}
+            Timer::Next | Timer::Timeout => {}
         }
     }
 
@@ -341,7 +343,7 @@ impl Role for Server {
         self.advance_commit_index(turn);
     }
 
-    fn intervene(&mut self, key: &str, arguments: &[u32], turn: &mut Turn<Server>) -> bool {
+    fn on_custom_fault(&mut self, key: &str, arguments: &[u32], turn: &mut Turn<Server>) -> bool {
         match (key, arguments) {
             ("stand", []) if self.leadership().is_none() => {
                 self.on_election_timeout(turn);
@@ -362,8 +364,8 @@ impl Role for Server {
         leads.into_iter().collect()
     }
 
-    fn face(&self, _disk: &Disk) -> NodeStatus {
-        match self.standing {
+    fn status(&self, _disk: &Disk) -> NodeStatus {
+        match self.state {
             RaftState::Follower => NodeStatus::new("Follower", "Follower", StatusKind::Idle),
             RaftState::PreCandidate { .. } => NodeStatus::new("PreVote", "预投票", StatusKind::Waiting),
             RaftState::Candidate { .. } => NodeStatus::new("Candidate", "Candidate", StatusKind::Waiting),

@@ -24,7 +24,7 @@ impl Server {
         }
         self.broadcast_heartbeat(turn);
         let index = self.has_committed_in_term().then_some(self.commit);
-        if let RaftState::Leader(leadership) = &mut self.standing {
+        if let RaftState::Leader(leadership) = &mut self.state {
             let round = leadership.round();
             leadership.reads.push(PendingRead { request, follower, round, index });
         }
@@ -43,7 +43,7 @@ impl Server {
         let commit = self.commit;
         let applied = self.applied;
         let has_read_index = self.has_committed_in_term();
-        let RaftState::Leader(leadership) = &mut self.standing else { return };
+        let RaftState::Leader(leadership) = &mut self.state else { return };
         let confirmed = leadership.confirmed(&voters);
         leadership.forget_rounds(&voters);
         for read in leadership.reads.iter_mut().filter(|read| read.index.is_none() && has_read_index) {

@@ -23,7 +23,7 @@ impl Server {
         let last = self.written.log.last().index;
         self.write(Record::Entries { first: last + 1, entries: vec![Entry { term, command }] }, turn);
         let peers = self.peers(turn.me());
-        if let RaftState::Leader(leadership) = &mut self.standing {
+        if let RaftState::Leader(leadership) = &mut self.state {
             leadership.add_followers(peers, last, turn.now());
         }
         self.peers(turn.me()).for_each(|server| self.send_entries(server, turn));
@@ -33,7 +33,7 @@ impl Server {
 
     /// Sends the follower its missing entries, unless a probe is in flight.
     fn send_entries(&mut self, to: NodeId, turn: &mut Turn<Server>) {
-        let RaftState::Leader(leadership) = &self.standing else { return };
+        let RaftState::Leader(leadership) = &self.state else { return };
         let progress = leadership.followers.get(&to).map(|follower| follower.progress);
         if progress.is_some_and(|progress| progress.sending != Sending::Probe { is_asked: true }) {
             self.send_append(to, turn);
@@ -45,7 +45,7 @@ impl Server {
         let term = self.written.term;
         let commit = self.commit;
         let log = &self.written.log;
-        let RaftState::Leader(leadership) = &mut self.standing else { return };
+        let RaftState::Leader(leadership) = &mut self.state else { return };
         let round = leadership.round();
         let Some(follower) = leadership.followers.get_mut(&to) else { return };
         let next = follower.progress.next;
@@ -62,7 +62,7 @@ impl Server {
 
     /// Starts a heartbeat round.
     pub(super) fn broadcast_heartbeat(&mut self, turn: &mut Turn<Server>) {
-        if let RaftState::Leader(leadership) = &mut self.standing {
+        if let RaftState::Leader(leadership) = &mut self.state {
             leadership.start_round(turn.now());
             self.peers(turn.me()).for_each(|server| self.send_append(server, turn));
         }
@@ -78,7 +78,7 @@ impl Server {
         if self.settings.steps_down && has_lost_quorum {
             return self.become_follower(None, turn);
         }
-        turn.set(Timer::Beat, self.settings.beat);
+        turn.set(Timer::Heartbeat, self.settings.heartbeat_interval);
         self.broadcast_heartbeat(turn);
     }
 
@@ -159,7 +159,7 @@ impl Server {
         let is_current = term == self.term() || self.has_mistake(Mistake::OldAnswersCounted);
         let last = self.written.log.last().index;
         let matched = if self.has_mistake(Mistake::ConfirmsAll) { last } else { matched };
-        let RaftState::Leader(leadership) = &mut self.standing else { return };
+        let RaftState::Leader(leadership) = &mut self.state else { return };
         let Some(follower) = leadership.followers.get_mut(&from).filter(|_| is_current) else { return };
         follower.heard = turn.now();
         follower.round = follower.round.max(round);
@@ -187,7 +187,7 @@ impl Server {
         let mistake = self.settings.mistake;
         let nearest = if self.settings.hints { self.written.log.nearest(nearest).index } else { nearest.index };
         let is_current = term == self.term();
-        let RaftState::Leader(leadership) = &mut self.standing else { return };
+        let RaftState::Leader(leadership) = &mut self.state else { return };
         let Some(follower) = leadership.followers.get_mut(&from).filter(|_| is_current) else { return };
         follower.heard = turn.now();
         follower.round = follower.round.max(round);
@@ -238,7 +238,7 @@ impl Server {
 
     /// Advances commitIndex, then serves whatever was waiting for it.
     pub(super) fn advance_commit_index(&mut self, turn: &mut Turn<Server>) {
-        let RaftState::Leader(leadership) = &self.standing else { return };
+        let RaftState::Leader(leadership) = &self.state else { return };
         let log = &self.written.log;
         let own = match self.settings.mistake {
             Mistake::CountsItselfEarly => log.last().index,

@@ -30,7 +30,7 @@ impl Role for Driver {
 
     fn receive(&mut self, _from: NodeId, _message: &Message, _turn: &mut Turn<Driver>) {}
 
-    fn intervene(&mut self, key: &str, arguments: &[u32], turn: &mut Turn<Driver>) -> bool {
+    fn on_custom_fault(&mut self, key: &str, arguments: &[u32], turn: &mut Turn<Driver>) -> bool {
         let (server, message) = match (key, arguments) {
             ("read", &[server, number]) => (server, Message::Read { number }),
             ("seed", &[server, term, ref log @ ..]) => {
@@ -43,7 +43,7 @@ impl Role for Driver {
         true
     }
 
-    fn face(&self, _disk: &Diskless) -> NodeStatus {
+    fn status(&self, _disk: &Diskless) -> NodeStatus {
         NodeStatus::new("idle", "空闲", StatusKind::Idle)
     }
 }
@@ -93,7 +93,7 @@ impl Cluster {
 
     /// Restarts the server with this term and entries of these terms on its disk.
     pub fn seed(&mut self, server: NodeId, term: u32, log: &[u32]) {
-        self.intervene(DRIVER, "seed", &[&[server.0.into(), term], log].concat());
+        self.on_custom_fault(DRIVER, "seed", &[&[server.0.into(), term], log].concat());
         self.deliver_all();
         self.restart(server);
     }
@@ -104,12 +104,12 @@ impl Cluster {
         self.deliver_if(|_| false);
     }
 
-    pub fn intervene(&mut self, at: NodeId, key: &'static str, arguments: &[u32]) -> bool {
+    pub fn on_custom_fault(&mut self, at: NodeId, key: &'static str, arguments: &[u32]) -> bool {
         self.world.inject_custom_now(at, key, arguments, &mut Silent)
     }
 
     pub fn read(&mut self, at: NodeId) {
-        self.intervene(DRIVER, "read", &[at.0.into(), self.reads.len() as u32]);
+        self.on_custom_fault(DRIVER, "read", &[at.0.into(), self.reads.len() as u32]);
         self.reads.push(Read::Pending);
     }
 

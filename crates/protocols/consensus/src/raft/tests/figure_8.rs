@@ -31,7 +31,7 @@ fn assert_steps(link: &str, steps: &str) {
         };
         let matches_step = |servers: &Vec<ServerLog>| {
             let leading = &servers[leader.index() - 1];
-            (leading.place, leading.epoch.number) == (ServerRole::Leads, term)
+            (leading.role, leading.epoch.number) == (ServerRole::Leads, term)
                 && servers.iter().map(written).collect::<Json>() == step["logs"]
         };
         let first = states.find(matches_step).unwrap_or_else(|| panic!("{link} never shows step {name}"));

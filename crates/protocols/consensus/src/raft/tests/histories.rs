@@ -27,7 +27,7 @@ fn at_end(id: &str) -> History {
 
 fn explanation(history: &History) -> (&str, &str) {
     match &history.explained {
-        Explained::Not(not) => (&not.says.en, &not.says.zh),
+        Explained::Not(not) => (&not.text.en, &not.text.zh),
         explained => panic!("{explained:?}"),
     }
 }

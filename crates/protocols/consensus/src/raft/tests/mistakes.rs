@@ -170,7 +170,7 @@ impl Replay {
         let words: Vec<&str> = step.split([' ', ',', ':']).filter(|word| !word.is_empty()).collect();
         let node = |word: &str| NodeId(number(word) as u8 + 1);
         match words[..] {
-            [server, "times", "out", ..] => _ = self.cluster.intervene(node(server), "stand", &[]),
+            [server, "times", "out", ..] => _ = self.cluster.on_custom_fault(node(server), "stand", &[]),
             [voter, "votes", "for", candidate, ..] => {
                 // The voter's own RequestVote is a separate step.
                 let voter = node(voter);
@@ -182,13 +182,13 @@ impl Replay {
             }
             [server, "restarts"] => {
                 if self.forgets {
-                    self.cluster.intervene(node(server), "forget", &[]);
+                    self.cluster.on_custom_fault(node(server), "forget", &[]);
                 }
                 self.cluster.restart(node(server));
             }
-            ["command", "to", "leader", leader] => _ = self.cluster.intervene(node(leader), "write", &[]),
+            ["command", "to", "leader", leader] => _ = self.cluster.on_custom_fault(node(leader), "write", &[]),
             ["leader", leader, "wants", first, "to", last] => {
-                self.cluster.intervene(node(leader), "members", &[first, last].map(|word| number(word) + 1));
+                self.cluster.on_custom_fault(node(leader), "members", &[first, last].map(|word| number(word) + 1));
             }
             ["leader", leader, "->", follower, .., "entries", "0", "commit", _]
             | ["leader", leader, "hears", "of", "a", "higher", "term", "from", follower] => {

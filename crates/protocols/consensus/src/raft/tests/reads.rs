@@ -21,10 +21,10 @@ fn read_index_matches_the_vectors() {
         let mut cluster = Cluster::of("pre-vote=off&no-op=off");
         let older = vec![1; (number(index) - u32::from(has_own_entry)) as usize];
         cluster.servers().for_each(|server| cluster.seed(server, 1, &older));
-        cluster.intervene(s1, "stand", &[]);
+        cluster.on_custom_fault(s1, "stand", &[]);
         cluster.deliver_all();
         if has_own_entry {
-            cluster.intervene(s1, "write", &[]);
+            cluster.on_custom_fault(s1, "write", &[]);
             cluster.deliver_all();
         }
         let asked = if role == "leader" { s1 } else { s2 };
@@ -32,7 +32,7 @@ fn read_index_matches_the_vectors() {
             cluster.isolate(asked);
         }
         if role == "candidate" {
-            cluster.intervene(asked, "stand", &[]);
+            cluster.on_custom_fault(asked, "stand", &[]);
         }
         cluster.read(asked);
         cluster.deliver_if(|message| message.kind != "vote");

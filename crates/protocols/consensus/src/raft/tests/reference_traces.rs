@@ -56,9 +56,9 @@ impl Replay {
         let node = |index: usize| server_of(&step[index]);
         match step[0].as_str().expect("what happens") {
             "expect" => return self.expect(&step[1]),
-            "timeout" => _ = self.cluster.intervene(node(1), "stand", &[]),
+            "timeout" => _ = self.cluster.on_custom_fault(node(1), "stand", &[]),
             "timeout, requests still queued" => {
-                self.cluster.intervene(node(1), "stand", &[]);
+                self.cluster.on_custom_fault(node(1), "stand", &[]);
                 return self.cluster.deliver_if(|_| false);
             }
             "heartbeat" => {
@@ -67,10 +67,10 @@ impl Replay {
             }
             "command" => {
                 for _ in 0..step[2].as_u64().unwrap_or(1) {
-                    self.cluster.intervene(self.leader_of(&step[1]), "write", &[]);
+                    self.cluster.on_custom_fault(self.leader_of(&step[1]), "write", &[]);
                 }
             }
-            "transfer" => _ = self.cluster.intervene(self.leader_of(&step[1]), "hand-over", &[node(2).0.into()]),
+            "transfer" => _ = self.cluster.on_custom_fault(self.leader_of(&step[1]), "hand-over", &[node(2).0.into()]),
             "read" => {
                 self.cluster.read(node(1));
                 self.reads.push(step[2].as_str().expect("the read's name").to_owned());
@@ -98,7 +98,7 @@ impl Replay {
             for (what, expected) in expected.as_object().expect("what it must be") {
                 let leader = |leader: Option<NodeId>| Json::from(leader.map_or(0, |leader| leader.0));
                 let found = match what.as_str() {
-                    "role" => Json::from(match server.standing {
+                    "role" => Json::from(match server.state {
                         RaftState::Follower => "follower",
                         RaftState::PreCandidate { .. } => "pre-candidate",
                         RaftState::Candidate { .. } => "candidate",

@@ -187,7 +187,7 @@ pub fn key_server<R: Recipe>(
     length: Span,
 ) -> Card {
     let view = &context.view();
-    let is_up = |node: NodeId| context.after.get(node.index()).is_some_and(|node| node.face().is_some());
+    let is_up = |node: NodeId| context.after.get(node.index()).is_some_and(|node| node.status().is_some());
     let card = Card::new(Icon::Cache);
     let key = Text::same("lock");
     let ttl = Text::same("TTL");

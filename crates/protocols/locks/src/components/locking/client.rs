@@ -159,7 +159,7 @@ impl<R: Recipe> Client<R> {
     fn request_token(&mut self, turn: &mut Turn<R>) {
         let Some(counter) = self.load.counter else { return };
         turn.send(counter, Message::Counter(counter::Message::Draw { hold: self.hold }));
-        Self::set(Timer::Redraw(self.hold.number), self.load.patience, turn);
+        Self::set(Timer::Redraw(self.hold.number), self.load.timeout, turn);
     }
 
     fn on_token(&mut self, token: u64, turn: &mut Turn<R>) {
@@ -235,9 +235,9 @@ impl<R: Recipe> Client<R> {
 
         if self.recipe.is_sandbox() {
             // The next write doubles as the retry.
-            Self::set(Timer::Work(self.hold.number), self.load.work.max(self.load.patience), turn);
+            Self::set(Timer::Work(self.hold.number), self.load.work.max(self.load.timeout), turn);
         } else {
-            Self::set(Timer::Resend(self.hold.number), self.load.patience, turn);
+            Self::set(Timer::Resend(self.hold.number), self.load.timeout, turn);
         }
     }
 
@@ -349,7 +349,7 @@ impl<R: Recipe> Role for Client<R> {
     }
 
     /// `hang`: the worker thread never finishes, but the process stays alive.
-    fn intervene(&mut self, key: &str, _arguments: &[u32], turn: &mut Turn<R>) -> bool {
+    fn on_custom_fault(&mut self, key: &str, _arguments: &[u32], turn: &mut Turn<R>) -> bool {
         match key {
             ACQUIRE if self.awaits_user() => self.acquire(turn),
             RELEASE if self.recipe.is_sandbox() && self.is_working() => self.release(turn),
@@ -362,11 +362,11 @@ impl<R: Recipe> Role for Client<R> {
         true
     }
 
-    fn face(&self, _disk: &Diskless) -> NodeStatus {
+    fn status(&self, _disk: &Diskless) -> NodeStatus {
         if self.is_rejected && self.awaits_user() {
             return NodeStatus::new("Write rejected", "写入被拒绝", StatusKind::Idle);
         }
-        self.recipe.face(self.displayed_stage())
+        self.recipe.status(self.displayed_stage())
     }
 
     fn conditions(&self, _disk: &Diskless, _now: LocalTime) -> Vec<Condition> {

@@ -78,7 +78,7 @@ impl<R: Recipe> Role for Counter<R> {
         turn.send(from, MessageOf::Counter(Message::Token { hold: *hold, token: self.last }));
     }
 
-    fn face(&self, _disk: &Last) -> NodeStatus {
-        NodeStatus { word: Text::new("Up", "正常"), mood: StatusKind::Idle }
+    fn status(&self, _disk: &Last) -> NodeStatus {
+        NodeStatus { word: Text::new("Up", "正常"), kind: StatusKind::Idle }
     }
 }

@@ -14,8 +14,7 @@ use std::sync::Arc;
 /// One event of a run whose clients follow this recipe.
 pub struct Event<'a, R> {
     /// The event context.
-    #[doc(alias = "context")]
-    pub moment: &'a EventContext<'a>,
+    pub context: &'a EventContext<'a>,
     pub node: NodeId,
     /// The node's ID, as links write it. Sentences use [`Event::name`].
     pub here: &'static str,
@@ -25,23 +24,23 @@ pub struct Event<'a, R> {
 impl<'a, R: Recipe> Event<'a, R> {
     pub fn of(context: &'a EventContext<'a>) -> Self {
         let node = context.step().node;
-        Event { moment: context, node, here: context.name(node), recipe: PhantomData }
+        Event { context, node, here: context.name(node), recipe: PhantomData }
     }
 
     /// The display name of the node at which the event happened.
     pub fn name(&self) -> Text {
-        self.moment.display_name(self.node)
+        self.context.display_name(self.node)
     }
 
     /// The display name of the node that runs a role. Empty if there is none.
     fn name_of_role<T: Role>(&self) -> Text {
-        let view = self.moment.view();
-        view.all::<T>().next().map_or(Text::NONE, |(node, _)| self.moment.display_name(node))
+        let view = self.context.view();
+        view.all::<T>().next().map_or(Text::NONE, |(node, _)| self.context.display_name(node))
     }
 
     /// The display name of a hold's client.
     pub fn client_name(&self, hold: Hold) -> Text {
-        self.moment.display_name(hold.client)
+        self.context.display_name(hold.client)
     }
 
     fn client(nodes: &'a [Arc<dyn Node>], node: NodeId) -> Option<&'a Client<R>> {
@@ -50,7 +49,7 @@ impl<'a, R: Recipe> Event<'a, R> {
 
     /// The client before the event, if this node is a running client.
     pub fn before(&self) -> Option<&'a Client<R>> {
-        Self::client(self.moment.before, self.node)
+        Self::client(self.context.before, self.node)
     }
 
     pub fn after(&self) -> Option<&'a Client<R>> {
@@ -58,17 +57,17 @@ impl<'a, R: Recipe> Event<'a, R> {
     }
 
     pub fn client_after(&self, node: NodeId) -> Option<&'a Client<R>> {
-        Self::client(self.moment.after, node)
+        Self::client(self.context.after, node)
     }
 
     /// Whether the hold's client believed, before the event, that it held the lock.
     pub fn believes(&self, hold: Hold) -> bool {
-        let client = Self::client(self.moment.before, hold.client);
+        let client = Self::client(self.context.before, hold.client);
         client.is_some_and(|client| client.hold() == hold && matches!(client.stage(), Stage::Holding(_)))
     }
 
     fn service(&self, message: MessageIndex) -> Option<&'a R::Service> {
-        match self.moment.trace.message(message).payload.get()? {
+        match self.context.trace.message(message).payload.get()? {
             Message::<R>::Service(message) => Some(message),
             _ => None,
         }
@@ -76,13 +75,13 @@ impl<'a, R: Recipe> Event<'a, R> {
 
     /// The lock service message delivered in this event, and its sender.
     pub fn told(&self) -> Option<(NodeId, &'a R::Service)> {
-        let StepKind::Deliver(message) = self.moment.step().kind else { return None };
-        Some((self.moment.trace.message(message).name.from, self.service(message)?))
+        let StepKind::Deliver(message) = self.context.step().kind else { return None };
+        Some((self.context.trace.message(message).name.from, self.service(message)?))
     }
 
     /// The lock service messages sent in this event.
     pub fn says(&self) -> impl Iterator<Item = &'a R::Service> {
-        self.moment.effects().iter().filter_map(|effect| match effect.kind {
+        self.context.effects().iter().filter_map(|effect| match effect.kind {
             StepKind::Send(message) => self.service(message),
             _ => None,
         })
@@ -90,14 +89,14 @@ impl<'a, R: Recipe> Event<'a, R> {
 
     /// The client timer that fired.
     pub fn timer(&self) -> Option<TimerOf<R>> {
-        let StepKind::Fire(timer) = self.moment.step().kind else { return None };
-        self.moment.trace.local(timer).payload.get().cloned()
+        let StepKind::Fire(timer) = self.context.step().kind else { return None };
+        self.context.trace.local(timer).payload.get().cloned()
     }
 
     /// Narrates an event that is the same for every lock.
     pub fn common(&self) -> Option<Text> {
-        match self.moment.step().kind {
-            StepKind::Deliver(message) => match self.moment.trace.message(message).payload.get()? {
+        match self.context.step().kind {
+            StepKind::Deliver(message) => match self.context.trace.message(message).payload.get()? {
                 Message::<R>::Service(_) => None,
                 Message::Counter(message) => self.counter(message),
                 Message::Resource(message) => self.resource(message),
@@ -152,7 +151,7 @@ impl<'a, R: Recipe> Event<'a, R> {
                 "{node} has lost the lock and discards token {token}, which may be higher than the next holder's",
                 "{node:#}已失去锁，丢弃 token {token}，因为它可能大于下一个持有者的 token"
             ),
-            (Stage::Asking, Stage::Asking) if self.moment.sends("get") => say!(
+            (Stage::Asking, Stage::Asking) if self.context.sends("get") => say!(
                 "{node} fails to acquire the lock, but an earlier request timed out, so it checks whether it is already the owner",
                 "{node:#}加锁失败，但之前有请求超时，于是检查自己是否已持锁"
             ),
@@ -268,7 +267,7 @@ impl<'a, R: Recipe> Event<'a, R> {
             resource::Message::Write { hold, token } => {
                 let writer = self.client_name(*hold);
                 match token {
-                    Some(token) if self.moment.sends("refused") => say!(
+                    Some(token) if self.context.sends("refused") => say!(
                         "{node} rejects {writer}'s write: it has seen a higher token than {token}",
                         "{node:#}拒绝{writer:#}的写入：token {token} 小于已见过的最大值"
                     ),
@@ -301,7 +300,7 @@ impl<'a, R: Recipe> Event<'a, R> {
     /// Narrates a completed fsync at the storage or the counter.
     fn durable(&self, record: LocalIndex) -> Option<Text> {
         let node = self.name();
-        let payload = &self.moment.trace.local(record).payload;
+        let payload = &self.context.trace.local(record).payload;
         if let Some(written) = payload.get::<resource::Written>() {
             let writer = self.client_name(written.hold);
             return Some(say!(

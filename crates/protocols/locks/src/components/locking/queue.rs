@@ -104,7 +104,7 @@ pub fn panel<P: Probe>(context: &EventContext, length: Option<Span>) -> Panel {
     Panel::Queue(Queue {
         title: Text::new("The lock", "锁"),
         lock,
-        believers: stale_holders,
+        stale_holders,
         waiters: waiters::<P>(context, view, past, &entries, holder),
         grants: P::grants(view),
         writes: past.writes::<P::Recipe>(),
@@ -210,7 +210,7 @@ impl<'a> TracePrefix<'a> {
                 newest = newest.max(index);
             }
             let at = self.trace.event(event).at;
-            writes.push(ResourceWrite { node: hold.client, at, fencing_token, accepted, standing: status });
+            writes.push(ResourceWrite { node: hold.client, at, fencing_token, accepted, status });
         }
         writes.split_off(writes.len().saturating_sub(WRITES_SHOWN))
     }

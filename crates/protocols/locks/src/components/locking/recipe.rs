@@ -75,8 +75,7 @@ pub trait Recipe: Clone + Debug + Serialize + Send + Sync + Sized + 'static {
         false
     }
     /// The client's displayed status.
-    #[doc(alias = "status")]
-    fn face(&self, stage: Stage) -> NodeStatus {
+    fn status(&self, stage: Stage) -> NodeStatus {
         stage.status()
     }
 }
@@ -116,8 +115,7 @@ pub struct Load {
     /// The retry delay.
     pub retry: Distribution,
     /// The timeout of requests to the counter and the storage.
-    #[doc(alias = "timeout")]
-    pub patience: Span,
+    pub timeout: Span,
     /// Whether the client stops when its lease expires.
     pub heeds_lease: bool,
     /// Whether the client rechecks ownership after getting a fencing token.

@@ -56,9 +56,9 @@ pub fn card<R: Recipe<Service = Redis>>(
 
 pub fn label(message: &Redis, request: Option<&Redis>, context: &EventContext) -> MessageLabel {
     match message {
-        Redis::Ask { command, .. } => command_label(command).unwrap_or_else(|| by_kind(message)),
-        Redis::Answer { reply, .. } => match request {
-            Some(Redis::Ask { command, .. }) => reply_label(command, reply, context),
+        Redis::Request { command, .. } => command_label(command).unwrap_or_else(|| by_kind(message)),
+        Redis::Response { reply, .. } => match request {
+            Some(Redis::Request { command, .. }) => reply_label(command, reply, context),
             _ => None,
         }
         .unwrap_or_else(|| MessageLabel::of(raw(reply))),
@@ -78,7 +78,7 @@ pub fn label(message: &Redis, request: Option<&Redis>, context: &EventContext) -
         Redis::Follow => MessageLabel::of(Text::same("REPLICAOF")),
         Redis::Synchronise => MessageLabel::routine(Text::same("PSYNC")),
         Redis::Everything { .. } => MessageLabel::routine(Text::new("full sync", "全量同步")),
-        Redis::HowFar { .. } => MessageLabel::routine(Text::same("GETACK")),
+        Redis::GetAck { .. } => MessageLabel::routine(Text::same("GETACK")),
         Redis::ThisFar { .. } => MessageLabel::routine(Text::same("ACK")),
     }
 }

@@ -54,7 +54,7 @@ pub fn renewed_after(lease: Span) -> Span {
 /// The expiry of the lease that a message requests, if it arrives now.
 pub fn lease_end(message: &Redis, now: Instant) -> Option<Instant> {
     match message {
-        Redis::Ask { command, .. } => Some(now + command.lease()?),
+        Redis::Request { command, .. } => Some(now + command.lease()?),
         _ => None,
     }
 }
@@ -90,20 +90,20 @@ where
 
     /// The owner stored at a server, unless the key has expired by that server's clock at this event.
     pub(crate) fn unexpired_holder(&self, nodes: &[Arc<dyn Node>], node: NodeId) -> Option<Hold> {
-        Some(held(Self::server(nodes, node)?, &self.moment.view(), node)?.hold)
+        Some(held(Self::server(nodes, node)?, &self.context.view(), node)?.hold)
     }
 
     /// The server's immediate reply in this event, if any.
     pub fn reply(&self) -> Option<&'a Reply> {
         self.says().find_map(|message| match message {
-            Redis::Answer { reply, .. } => Some(reply),
+            Redis::Response { reply, .. } => Some(reply),
             _ => None,
         })
     }
 
     /// Narrates a completed AOF fsync.
     pub fn logged(&self) -> Option<Text> {
-        Self::server(self.moment.after, self.node)?;
+        Self::server(self.context.after, self.node)?;
         let node = self.name();
         Some(match self.reply() {
             Some(_) => say!(

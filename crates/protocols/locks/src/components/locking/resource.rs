@@ -110,7 +110,7 @@ impl<R: Recipe> Role for Resource<R> {
         turn.send(from, MessageOf::Resource(Message::Accepted { hold: *hold }));
     }
 
-    fn face(&self, _disk: &Contents) -> NodeStatus {
+    fn status(&self, _disk: &Contents) -> NodeStatus {
         NodeStatus::new("Up", "正常", StatusKind::Idle)
     }
 }

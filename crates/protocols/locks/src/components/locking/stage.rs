@@ -71,6 +71,6 @@ impl Stage {
             Stage::Releasing => (Text::new("Releasing", "释放中"), StatusKind::Busy),
             Stage::Done => (Text::new("Done", "已完成"), StatusKind::Idle),
         };
-        NodeStatus { word, mood: kind }
+        NodeStatus { word, kind }
     }
 }

@@ -51,12 +51,10 @@ pub enum ClientEvent {
     /// The session has ended, and its ephemeral znodes are deleted.
     Expired,
     /// The response.
-    #[doc(alias = "Response")]
-    Answer {
+    Response {
         number: u32,
         /// The response.
-        #[doc(alias = "response")]
-        answer: Result<Response, Error>,
+        response: Result<Response, Error>,
     },
     Event(Event),
 }
@@ -162,7 +160,7 @@ impl Client {
         let error = match self.link {
             Link::Connected => {
                 self.asked.push_back((number, request.clone()));
-                self.say(FromClient::Ask { number, request }, turn);
+                self.say(FromClient::Request { number, request }, turn);
                 // Any request counts as a heartbeat.
                 turn.set(R::Timer::carrying(Timer::Ping), self.ping_after());
                 return (number, Vec::new());
@@ -170,7 +168,7 @@ impl Client {
             Link::Over => Error::SessionExpired,
             Link::Connecting | Link::Resting => Error::ConnectionLoss,
         };
-        (number, vec![ClientEvent::Answer { number, answer: Err(error) }])
+        (number, vec![ClientEvent::Response { number, response: Err(error) }])
     }
 
     fn say<R: Role>(&self, said: FromClient, turn: &mut Turn<R>)
@@ -231,7 +229,7 @@ impl Client {
         let rest = Span::micros(turn.draw("reconnect", &name) % RECONNECT_MAX.as_micros());
         turn.set(R::Timer::carrying(Timer::Reconnect), rest);
         let lost = self.asked.drain(..);
-        let lost = lost.map(|(number, _)| ClientEvent::Answer { number, answer: Err(Error::ConnectionLoss) });
+        let lost = lost.map(|(number, _)| ClientEvent::Response { number, response: Err(Error::ConnectionLoss) });
         was_connected.then_some(ClientEvent::Suspended).into_iter().chain(lost).collect()
     }
 
@@ -266,19 +264,19 @@ impl Client {
                 self.end(turn);
                 vec![ClientEvent::Expired]
             }
-            ToClient::Reply { number, zxid, answer } => {
+            ToClient::Reply { number, zxid, response } => {
                 self.seen = self.seen.max(*zxid);
                 if self.asked.front().is_none_or(|(of, _)| of != number) {
                     return Vec::new();
                 }
                 let Some((_, request)) = self.asked.pop_front() else { return Vec::new() };
-                if let Some(watch) = left_by(&request, answer) {
+                if let Some(watch) = left_by(&request, response) {
                     self.watches.insert(watch);
                 }
                 if request == Request::Close {
                     self.end(turn);
                 }
-                vec![ClientEvent::Answer { number: *number, answer: answer.clone() }]
+                vec![ClientEvent::Response { number: *number, response: response.clone() }]
             }
             ToClient::Happened { zxid, event } => {
                 self.seen = self.seen.max(*zxid);

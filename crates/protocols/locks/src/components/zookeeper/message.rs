@@ -23,8 +23,7 @@ pub enum FromClient {
         seen: Zxid,
     },
     /// A request.
-    #[doc(alias = "Request")]
-    Ask {
+    Request {
         number: u32,
         request: Request,
     },
@@ -50,8 +49,7 @@ pub enum ToClient {
         number: u32,
         zxid: Zxid,
         /// The response.
-        #[doc(alias = "response")]
-        answer: Result<Response, Error>,
+        response: Result<Response, Error>,
     },
     Happened {
         zxid: Zxid,
@@ -90,8 +88,7 @@ impl Proposal {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub struct Vote {
     /// The recency of its history: its epoch and last zxid.
-    #[doc(alias = "recency")]
-    pub standing: (u32, Zxid),
+    pub recency: (u32, Zxid),
     pub leader: NodeId,
 }
 
@@ -117,8 +114,7 @@ pub enum PeerMessage {
     Promised {
         epoch: u32,
         /// The recency of its history: its epoch and last zxid.
-        #[doc(alias = "recency")]
-        standing: Option<(u32, Zxid)>,
+        recency: Option<(u32, Zxid)>,
     },
     /// NEWLEADER: the committed snapshot and the outstanding proposals.
     NewLeader {
@@ -173,7 +169,7 @@ impl Named for Message {
         match self {
             Message::FromClient { said, .. } => match said {
                 FromClient::Connect { .. } => "connect",
-                FromClient::Ask { request, .. } => match request {
+                FromClient::Request { request, .. } => match request {
                     Request::Create { .. } => "create",
                     Request::Delete { .. } => "delete",
                     Request::SetData { .. } => "set-data",
@@ -189,8 +185,8 @@ impl Named for Message {
             Message::ToClient { said, .. } => match said {
                 ToClient::Connected { .. } => "connected",
                 ToClient::Expired => "expired",
-                ToClient::Reply { answer: Ok(_), .. } => "ok",
-                ToClient::Reply { answer: Err(_), .. } => "error",
+                ToClient::Reply { response: Ok(_), .. } => "ok",
+                ToClient::Reply { response: Err(_), .. } => "error",
                 ToClient::Happened { .. } => "event",
                 ToClient::Pong => "pong",
                 ToClient::Closed => "closed",
@@ -218,7 +214,7 @@ impl Named for Message {
 
     fn subject(&self) -> Subject {
         match self {
-            Message::FromClient { said: FromClient::Ask { number, .. }, .. } => Subject(*number),
+            Message::FromClient { said: FromClient::Request { number, .. }, .. } => Subject(*number),
             Message::ToClient { said: ToClient::Reply { number, .. }, .. } => Subject(*number),
             Message::Between(PeerMessage::Propose(proposal)) => proposal.subject(),
             Message::Between(PeerMessage::Accepted { zxid } | PeerMessage::Commit { zxid }) => Subject(zxid.counter),

@@ -148,7 +148,7 @@ impl<M: Carries<Message>> Server<M> {
         let Some(client) = self.clients.get_mut(&from).filter(|client| client.connection == connection) else { return };
         let session = client.session;
         match said {
-            FromClient::Ask { number, request } => client.asked.push_back((*number, request.clone())),
+            FromClient::Request { number, request } => client.asked.push_back((*number, request.clone())),
             FromClient::Ping => self.tell(from, ToClient::Pong, turn),
             FromClient::Renew { seen, watches } => {
                 for (kind, path) in watches {
@@ -162,7 +162,7 @@ impl<M: Carries<Message>> Server<M> {
         if let Some(session) = session {
             self.report_activity(session, turn);
         }
-        if matches!(said, FromClient::Ask { .. })
+        if matches!(said, FromClient::Request { .. })
             && self.clients.get(&from).is_some_and(|client| client.asked.len() == 1)
         {
             self.process_requests(from, turn);
@@ -249,7 +249,7 @@ impl<M: Carries<Message>> Server<M> {
 
     /// Answers a client's first request.
     fn reply(&mut self, client: NodeId, number: u32, response: Result<Response, Error>, turn: &mut Turn<Self>) {
-        self.tell(client, ToClient::Reply { number, zxid: self.tree.last(), answer: response }, turn);
+        self.tell(client, ToClient::Reply { number, zxid: self.tree.last(), response }, turn);
         if let Some(attached) = self.clients.get_mut(&client) {
             attached.asked.pop_front();
         }
@@ -270,7 +270,7 @@ impl<M: Carries<Message>> Server<M> {
         } else if let Some(Origin { client, connection, number, .. }) = origin
             && self.clients.get(&client).is_some_and(|attached| attached.connection == connection)
         {
-            match applied.answer {
+            match applied.response {
                 // No response is sent on a connection that the client has left.
                 Err(Error::SessionMoved) => self.close(client, turn),
                 response => {
@@ -374,24 +374,24 @@ impl<M: Carries<Message>> Role for Server<M> {
     }
 
     /// `delete-node`: an operator deletes the node with that number at its end.
-    fn intervene(&mut self, key: &str, arguments: &[u32], turn: &mut Turn<Self>) -> bool {
+    fn on_custom_fault(&mut self, key: &str, arguments: &[u32], turn: &mut Turn<Self>) -> bool {
         match (key, arguments) {
             ("delete-node", [number]) => self.delete_numbered(*number, turn),
             _ => false,
         }
     }
 
-    fn face(&self, _disk: &Stored) -> NodeStatus {
+    fn status(&self, _disk: &Stored) -> NodeStatus {
         match (&self.state, self.serves()) {
             _ if self.setup.ensemble.len() == 1 => {
-                NodeStatus { word: Text::new("Up", "正常"), mood: StatusKind::Busy }
+                NodeStatus { word: Text::new("Up", "正常"), kind: StatusKind::Busy }
             }
             (ServerState::Looking(_), _) => {
-                NodeStatus { word: Text::new("Looking", "选举中"), mood: StatusKind::Waiting }
+                NodeStatus { word: Text::new("Looking", "选举中"), kind: StatusKind::Waiting }
             }
-            (ServerState::Leading(_), true) => NodeStatus { word: Text::same("Leader"), mood: StatusKind::Busy },
-            (ServerState::Following(_), true) => NodeStatus { word: Text::same("Follower"), mood: StatusKind::Idle },
-            (_, false) => NodeStatus { word: Text::new("Syncing", "同步中"), mood: StatusKind::Waiting },
+            (ServerState::Leading(_), true) => NodeStatus { word: Text::same("Leader"), kind: StatusKind::Busy },
+            (ServerState::Following(_), true) => NodeStatus { word: Text::same("Follower"), kind: StatusKind::Idle },
+            (_, false) => NodeStatus { word: Text::new("Syncing", "同步中"), kind: StatusKind::Waiting },
         }
     }
 }

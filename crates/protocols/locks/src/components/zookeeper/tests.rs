@@ -49,7 +49,7 @@ impl Alone {
     fn change(&mut self, change: &TreeChange) -> Result<Response, Error> {
         let applied = self.tree.apply(self.tree.last().next(), change);
         self.touches = applied.touches;
-        applied.answer
+        applied.response
     }
 
     fn open(&mut self) -> SessionId {

@@ -44,8 +44,7 @@ pub enum ZnodeChange {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Applied {
     /// The response.
-    #[doc(alias = "response")]
-    pub answer: Result<Response, Error>,
+    pub response: Result<Response, Error>,
     pub touches: Vec<ZnodeChange>,
 }
 
@@ -209,7 +208,7 @@ impl Tree {
     pub fn apply(&mut self, zxid: Zxid, change: &TreeChange) -> Applied {
         self.last = zxid;
         let mut touches = Vec::new();
-        let answer = match change {
+        let response = match change {
             TreeChange::OpenSession { timeout } => {
                 self.last_session.0 += 1;
                 self.sessions.insert(self.last_session, *timeout);
@@ -255,7 +254,7 @@ impl Tree {
             TreeChange::Nothing => Ok(Response::Done),
             TreeChange::Refuse(error) => Err(*error),
         };
-        Applied { answer, touches }
+        Applied { response, touches }
     }
 
     fn remove(&mut self, zxid: Zxid, path: &Word) {

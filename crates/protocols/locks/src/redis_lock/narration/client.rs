@@ -13,7 +13,7 @@ impl Event<'_> {
     /// A message that is neither a command nor its reply.
     pub(super) fn notification(&self, from: NodeId, message: &Redis) -> Option<Text> {
         let node = self.name();
-        let sender = self.moment.display_name(from);
+        let sender = self.context.display_name(from);
         Some(match message {
             Redis::Published { .. } => match self.before()?.stage() {
                 Stage::Waiting => {
@@ -38,12 +38,12 @@ impl Event<'_> {
                 "{node} is demoted to a replica; a full sync will replace its data",
                 "{node:#}降为从库，原有数据将被全量同步覆盖"
             ),
-            Redis::HowFar { .. } => say!("{node} acknowledges its replication offset", "{node:#}上报复制偏移量"),
-            Redis::ThisFar { .. } if self.moment.sends("integer") => {
+            Redis::GetAck { .. } => say!("{node} acknowledges its replication offset", "{node:#}上报复制偏移量"),
+            Redis::ThisFar { .. } if self.context.sends("integer") => {
                 say!("{node} replies to WAIT: the lock is replicated", "锁已复制到从库，{node:#}响应 WAIT")
             }
             Redis::ThisFar { .. } => say!("{node} confirms that its replica is online", "{node:#}确认从库在线"),
-            Redis::Ask { .. } | Redis::Answer { .. } => return None,
+            Redis::Request { .. } | Redis::Response { .. } => return None,
         })
     }
 
@@ -59,7 +59,7 @@ impl Event<'_> {
                 "{node} now holds the lock, with fencing token {token}",
                 "{node:#}拿到锁，fencing token 为 {token}"
             ),
-            (Stage::Asking, Stage::Waiting) if self.moment.sends("eval-unlock") => say!(
+            (Stage::Asking, Stage::Waiting) if self.context.sends("eval-unlock") => say!(
                 "The lock was not replicated, so {node} releases it and will retry",
                 "锁未复制到从库，{node:#}释放锁，稍后重试"
             ),
@@ -74,7 +74,7 @@ impl Event<'_> {
                     "{node:#}收到 READONLY，改向新主库重试"
                 )
             }
-            (Stage::Asking, Stage::Asking) if self.moment.sends("wait") => say!(
+            (Stage::Asking, Stage::Asking) if self.context.sends("wait") => say!(
                 "{node} is granted the lock and sends WAIT to confirm replication",
                 "{node:#}加锁成功，再用 WAIT 等待从库确认"
             ),
@@ -89,13 +89,13 @@ impl Event<'_> {
             (Stage::Asking, Stage::Asking) if after.recipe().is_setting_ttl() => {
                 say!("{node} has the lock, but no TTL until PEXPIRE", "{node:#}拿到锁，还需 PEXPIRE 设置过期时间")
             }
-            (Stage::Asking, Stage::Asking) if self.moment.sends("subscribe") => {
+            (Stage::Asking, Stage::Asking) if self.context.sends("subscribe") => {
                 say!(
                     "{node} fails to acquire the lock and subscribes to release notifications",
                     "{node:#}加锁失败，订阅释放通知"
                 )
             }
-            (Stage::Asking, Stage::Asking) if !self.moment.sends("get") => {
+            (Stage::Asking, Stage::Asking) if !self.context.sends("get") => {
                 say!("{node} retries in case it missed the release notification", "{node:#}再试一次，以防错过释放通知")
             }
             (Stage::Releasing, _) => match reply {
@@ -123,7 +123,7 @@ impl Event<'_> {
     pub(super) fn client_timer(&self, timer: Timer) -> Option<Text> {
         let node = self.name();
         Some(match timer {
-            Timer::Reply(_) if self.moment.sends("eval-unlock") && self.before()?.stage() == Stage::Asking => say!(
+            Timer::Reply(_) if self.context.sends("eval-unlock") && self.before()?.stage() == Stage::Asking => say!(
                 "{node}'s WAIT times out, so it releases the lock and will retry",
                 "{node:#}的 WAIT 超时，释放锁，稍后重试"
             ),
@@ -168,9 +168,9 @@ impl Event<'_> {
         if self.after().is_some() {
             return None;
         }
-        let nodes = (0..self.moment.before.len() as u8).map(NodeId);
+        let nodes = (0..self.context.before.len() as u8).map(NodeId);
         let has_no_ttl = nodes
-            .filter_map(|node| LockEvent::server(self.moment.before, node)?.keys().kept(LOCK))
+            .filter_map(|node| LockEvent::server(self.context.before, node)?.keys().kept(LOCK))
             .any(|entry| entry.expires.is_none() && owner(entry).is_some_and(|hold| hold.client == self.node));
         match before.stage() {
             _ if has_no_ttl => Some(say!(

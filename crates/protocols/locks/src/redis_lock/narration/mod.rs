@@ -27,8 +27,8 @@ pub(super) fn narrate(context: &EventContext) -> Option<Text> {
     let event = Event(LockEvent::of(context));
     match context.step().kind {
         StepKind::Deliver(_) => match event.told() {
-            Some((from, Redis::Ask { command, .. })) => event.command(from, command),
-            Some((_, Redis::Answer { number, reply })) => event.response(*number, reply),
+            Some((from, Redis::Request { command, .. })) => event.command(from, command),
+            Some((_, Redis::Response { number, reply })) => event.response(*number, reply),
             Some((from, message)) => event.notification(from, message),
             None => event.common(),
         },
@@ -38,7 +38,7 @@ pub(super) fn narrate(context: &EventContext) -> Option<Text> {
             None => context.trace.local(timer).payload.get::<ServerTimer>().map(|timer| event.server_timer(*timer)),
         },
         StepKind::Durable(_) => event.common().or_else(|| event.logged()),
-        StepKind::Strike(_) => event.operation().or_else(|| event.fault()),
+        StepKind::Inject(_) => event.operation().or_else(|| event.fault()),
         StepKind::Start if context.sends("psync") => {
             let node = event.name();
             Some(say!("{node} starts and requests a full sync", "{node:#}启动，请求全量同步"))

@@ -18,7 +18,7 @@ impl Event<'_> {
             let failure = failure.sentence();
             return Some(say!("{node} returns an error: {failure}", "{node:#}报错：{failure}"));
         }
-        let client = self.moment.display_name(from);
+        let client = self.context.display_name(from);
         let node = self.name();
         let was = self.holder_seen_by(from);
         Some(match command {
@@ -60,15 +60,15 @@ impl Event<'_> {
 
     /// The lock's owner before a client's command. An expired key counts only if it was that client's own.
     fn holder_seen_by(&self, client: NodeId) -> Option<Hold> {
-        let own = LockEvent::holder(self.moment.before, self.node).filter(|hold| hold.client == client);
-        own.or_else(|| self.unexpired_holder(self.moment.before, self.node))
+        let own = LockEvent::holder(self.context.before, self.node).filter(|hold| hold.client == client);
+        own.or_else(|| self.unexpired_holder(self.context.before, self.node))
     }
 
     fn acquire(&self, from: NodeId, command: &Command) -> Text {
-        let client = self.moment.display_name(from);
+        let client = self.context.display_name(from);
         let node = self.name();
-        let was = LockEvent::holder(self.moment.before, self.node);
-        let is = LockEvent::holder(self.moment.after, self.node);
+        let was = LockEvent::holder(self.context.before, self.node);
+        let is = LockEvent::holder(self.context.after, self.node);
         let other = was.filter(|hold| hold.client != from);
         let granted = is.is_some_and(|hold| hold.client == from) && is != was;
         let has_no_ttl = matches!(command, Command::Set { expires_ms: None, .. });
@@ -105,7 +105,7 @@ impl Event<'_> {
 
     /// The hold count of a reentrant lock.
     fn hold_count(&self) -> i64 {
-        let server = LockEvent::server(self.moment.after, self.node);
+        let server = LockEvent::server(self.context.after, self.node);
         match server.and_then(|server| server.keys().kept(LOCK)).map(|entry| &entry.value) {
             Some(Value::Hash(fields)) => fields.values().copied().sum(),
             _ => 0,
@@ -114,9 +114,9 @@ impl Event<'_> {
 
     /// A release by a script that checks the owner.
     fn release(&self, from: NodeId) -> Text {
-        let client = self.moment.display_name(from);
+        let client = self.context.display_name(from);
         let was = self.holder_seen_by(from);
-        let is = LockEvent::holder(self.moment.after, self.node);
+        let is = LockEvent::holder(self.context.after, self.node);
         let done = self.reply().is_none_or(|reply| *reply == Reply::Integer(1));
         match was.map(|hold| (hold.client == from, self.client_name(hold))) {
             Some((false, other)) => say!(
@@ -148,9 +148,9 @@ impl Event<'_> {
     }
 
     fn renew(&self, from: NodeId) -> Text {
-        let client = self.moment.display_name(from);
+        let client = self.context.display_name(from);
         let was = self.holder_seen_by(from);
-        let is = LockEvent::holder(self.moment.after, self.node);
+        let is = LockEvent::holder(self.context.after, self.node);
         match (was.filter(|hold| hold.client != from).map(|hold| self.client_name(hold)), was, is) {
             (Some(other), ..) => say!("The renewal fails: {other} now holds the lock", "续期失败：锁已归{other:#}"),
             (None, _, Some(_)) => {
@@ -172,7 +172,7 @@ impl Event<'_> {
             Timer::ComeBack => say!("{node} resumes serving requests", "{node:#}恢复服务"),
             Timer::Reconnect => say!("{node} reconnects to its primary", "{node:#}重连主库"),
             Timer::Waited { client, .. } => {
-                let client = self.moment.display_name(client);
+                let client = self.context.display_name(client);
                 say!(
                     "WAIT times out: no replica has acknowledged {client}'s lock",
                     "WAIT 超时：没有从库确认{client:#}的锁"
@@ -190,10 +190,10 @@ impl Event<'_> {
             return self.client_fault();
         }
         let node = self.name();
-        let before = LockEvent::server(self.moment.before, self.node)?;
-        let (after, disk) = look::<Server<Message>>(&*self.moment.after[self.node.index()])?;
+        let before = LockEvent::server(self.context.before, self.node)?;
+        let (after, disk) = look::<Server<Message>>(&*self.context.after[self.node.index()])?;
         let Some(after) = after else {
-            let holder = self.client_name(self.unexpired_holder(self.moment.before, self.node)?);
+            let holder = self.client_name(self.unexpired_holder(self.context.before, self.node)?);
             return Some(match disk.keys().kept(LOCK) {
                 Some(_) => say!(
                     "{node} crashes, but {holder}'s lock is in its AOF",
@@ -245,7 +245,7 @@ impl Event<'_> {
 
     /// A client that believes it holds a lock that this server does not have.
     fn holder_unknown_to(&self, node: NodeId) -> Option<Text> {
-        let known = LockEvent::holder(self.moment.after, node);
+        let known = LockEvent::holder(self.context.after, node);
         let held = (0..CLIENTS_MAX).filter_map(|number| {
             let client = self.client_after(NodeId(number))?;
             matches!(client.stage(), Stage::Holding(_)).then(|| client.hold())

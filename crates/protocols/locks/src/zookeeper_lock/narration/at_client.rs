@@ -10,7 +10,7 @@ use faultline_protocol::prelude::*;
 impl Event<'_> {
     pub(super) fn on_server_message(&self, from: NodeId, connection: u32, said: &ToClient) -> Option<Text> {
         let here = self.name();
-        let server = self.moment.display_name(from);
+        let server = self.context.display_name(from);
         let before = self.before()?;
         let library = before.recipe().library();
         if !library.listens_to(from, connection) {
@@ -61,7 +61,7 @@ impl Event<'_> {
                     "{number} 号节点已删除，但它可能属于等待者而非持有者，{here:#}重新查询子节点"
                 )
             }
-            ToClient::Reply { answer, .. } => return self.on_response(answer),
+            ToClient::Reply { response, .. } => return self.on_response(response),
         })
     }
 
@@ -87,18 +87,18 @@ impl Event<'_> {
                     "{here:#}的节点序号最小，于是认为自己持有锁"
                 ),
             },
-            (Ok(Response::Children(_)), ..) if self.moment.sends("get-data") => {
+            (Ok(Response::Children(_)), ..) if self.context.sends("get-data") => {
                 let watched = after.recipe().watched().and_then(|watched| sequence(&watched.path)).unwrap_or_default();
                 say!(
                     "{here} is not first in the queue, so it watches znode {watched} instead of polling",
                     "{here:#}的序号不是最小的，于是监听 {watched} 号节点，无需轮询"
                 )
             }
-            (Ok(Response::Children(_)), ..) if self.moment.sends("exists") => say!(
+            (Ok(Response::Children(_)), ..) if self.context.sends("exists") => say!(
                 "{here} finds a znode with its GUID: the create succeeded, and only the response was lost",
                 "{here:#}找到带自己 GUID 的节点：create 已成功，只是响应丢了"
             ),
-            (Ok(Response::Children(_)), ..) if self.moment.sends("create") => say!(
+            (Ok(Response::Children(_)), ..) if self.context.sends("create") => say!(
                 "No znode has {here}'s GUID: the create failed and is safe to retry",
                 "未找到带有{here:#}的 GUID 的节点，说明 create 未成功，可以安全重试"
             ),
@@ -110,7 +110,7 @@ impl Event<'_> {
                     .recipe()
                     .watched()
                     .and_then(|watched| watched.owner)
-                    .map_or(Text::same("?"), |owner| self.moment.display_name(owner.client));
+                    .map_or(Text::same("?"), |owner| self.context.display_name(owner.client));
                 say!(
                     "The watch is set: {here} will be notified when {owner}'s znode is deleted",
                     "监听已注册：{owner:#}的节点被删除时，{here:#}会收到通知"
@@ -141,7 +141,7 @@ impl Event<'_> {
     pub(super) fn fired(&self, timer: Timer) -> Option<Text> {
         let here = self.name();
         Some(match timer {
-            Timer::Want(_) if self.moment.sends("connect") => {
+            Timer::Want(_) if self.context.sends("connect") => {
                 say!("{here} needs the lock and first opens a session", "{here:#}准备加锁，先建立会话")
             }
             Timer::Want(_) => {
@@ -176,7 +176,7 @@ impl Event<'_> {
                     .recipe()
                     .library()
                     .server()
-                    .map_or(Text::same("?"), |server| self.moment.display_name(server));
+                    .map_or(Text::same("?"), |server| self.context.display_name(server));
                 say!("{here} tries to connect to {server}", "{here:#}尝试连接{server:#}")
             }
         })
@@ -184,7 +184,7 @@ impl Event<'_> {
 
     pub(super) fn disconnected(&self, peer: NodeId) -> Option<Text> {
         let here = self.name();
-        let peer = self.moment.display_name(peer);
+        let peer = self.context.display_name(peer);
         let before = self.before()?;
         let was_connected = before.recipe().library().is_connected();
         self.after().filter(|after| was_connected && !after.recipe().library().is_connected())?;

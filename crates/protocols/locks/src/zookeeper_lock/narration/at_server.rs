@@ -11,9 +11,9 @@ use faultline_protocol::prelude::*;
 impl Event<'_> {
     pub(super) fn on_client_message(&self, from: NodeId, said: &FromClient) -> Option<Text> {
         let here = self.name();
-        let client = self.moment.display_name(from);
+        let client = self.context.display_name(from);
         Some(match said {
-            FromClient::Connect { .. } if self.moment.sends("closed") => say!(
+            FromClient::Connect { .. } if self.context.sends("closed") => say!(
                 "{here} closes the connection: it either has no leader or is behind the last zxid that {client} has seen",
                 "{here:#}当前没有 Leader，或 zxid 落后于{client:#}，于是断开连接"
             ),
@@ -28,7 +28,7 @@ impl Event<'_> {
                 "{client} reconnects with its existing session, which the leader must validate",
                 "{client:#}带着原会话重连，由 Leader 校验是否有效"
             ),
-            FromClient::Ping if !super::server(self.moment.before, self.node)?.is_leader() => say!(
+            FromClient::Ping if !super::server(self.context.before, self.node)?.is_leader() => say!(
                 "{here} receives {client}'s heartbeat, but only the leader can reset the session timeout",
                 "{here:#}收到{client:#}的心跳，但只有 Leader 才能重置会话超时"
             ),
@@ -39,14 +39,14 @@ impl Event<'_> {
                 "{here} re-registers {client}'s watches and sends any missed events",
                 "{client:#}在{here:#}上重新注册 watch，错过的事件随即补发"
             ),
-            FromClient::Ask { request, .. } => return self.on_request(client, request),
+            FromClient::Request { request, .. } => return self.on_request(client, request),
         })
     }
 
     fn on_request(&self, client: Text, request: &Request) -> Option<Text> {
         let here = self.name();
         Some(match request {
-            Request::Create { .. } if self.moment.sends("forward") => say!(
+            Request::Create { .. } if self.context.sends("forward") => say!(
                 "{here} forwards {client}'s create request to the leader, which assigns sequence numbers",
                 "{here:#}把{client:#}的 create 转发给 Leader，由它分配序号"
             ),
@@ -56,7 +56,7 @@ impl Event<'_> {
             ),
             Request::Delete { path, .. } => {
                 let number = sequence(path).unwrap_or_default();
-                let entries = queue(self.moment.before, self.node);
+                let entries = queue(self.context.before, self.node);
                 let owner = entries.iter().find(|entry| path.ends_with(&*entry.name)).map(|entry| self.owner(entry));
                 match owner {
                     Some(owner) if owner != client => say!(
@@ -71,7 +71,7 @@ impl Event<'_> {
                 }
             }
             Request::GetChildren { .. } => {
-                let entries = queue(self.moment.before, self.node);
+                let entries = queue(self.context.before, self.node);
                 let Some(first) = entries.first() else {
                     return Some(say!(
                         "{client} lists the children: the queue is empty",
@@ -86,14 +86,14 @@ impl Event<'_> {
                     "{client:#}查询子节点：共 {count} 个，{owner:#}的 {number} 号节点序号最小"
                 )
             }
-            Request::GetData { path, .. } if self.moment.sends("error") => {
+            Request::GetData { path, .. } if self.context.sends("error") => {
                 let number = sequence(path).unwrap_or_default();
                 say!("Znode {number} is already deleted, so no watch is set", "{number} 号节点已被删除，无法监听")
             }
             Request::GetData { path, .. } => {
                 let number = sequence(path).unwrap_or_default();
                 let node = format!("{LOCK}{}", path.trim_start_matches('/'));
-                let watching = super::server(self.moment.after, self.node)?.watchers(&node).count();
+                let watching = super::server(self.context.after, self.node)?.watchers(&node).count();
                 match watching {
                     0 | 1 => say!(
                         "{here} sets a one-time watch on znode {number} for {client}; no other client is watching it",
@@ -119,7 +119,7 @@ impl Event<'_> {
     pub(super) fn server_fired(&self, timer: Timer) -> Text {
         let here = self.name();
         match timer {
-            Timer::Expiry if self.moment.effects().iter().any(|effect| self.is_write(effect.kind)) => say!(
+            Timer::Expiry if self.context.effects().iter().any(|effect| self.is_write(effect.kind)) => say!(
                 "A session times out: {here} expires it and deletes its ephemeral znodes",
                 "{here:#}发现有会话超时，将其判定为过期，并删除该会话的临时节点"
             ),
@@ -127,7 +127,7 @@ impl Event<'_> {
                 say!("{here} checks for expired sessions and finds none", "{here:#}检查会话，未发现过期会话")
             }
             Timer::Vote => say!("{here} resends its vote", "{here:#}重发选票"),
-            Timer::Elected if self.moment.sends("follow") => {
+            Timer::Elected if self.context.sends("follow") => {
                 say!(
                     "A quorum agrees on a leader and no better candidate appears, so {here} becomes a follower",
                     "多数派已选出 Leader，且未收到更优的选票，{here:#}成为 Follower"
@@ -141,11 +141,11 @@ impl Event<'_> {
                 "{here} retries connecting to the new leader, which may not yet know that it has won the election",
                 "{here:#}重试连接 Leader：对方可能还不知道自己已当选"
             ),
-            Timer::HalfTick if self.moment.sends("vote") => say!(
+            Timer::HalfTick if self.context.sends("vote") => say!(
                 "{here} loses contact with the quorum, disconnects its clients and starts an election",
                 "{here:#}与多数派失联，断开客户端连接并发起选举"
             ),
-            Timer::HalfTick if self.moment.sends("heartbeat") => say!(
+            Timer::HalfTick if self.context.sends("heartbeat") => say!(
                 "{here} pings its followers and collects their lists of active sessions",
                 "{here:#}向 Follower 发送心跳，收集活跃会话"
             ),
@@ -157,18 +157,18 @@ impl Event<'_> {
 
     /// Narrates an fsync that leaves the queue unchanged.
     pub(super) fn logged(&self) -> Option<Text> {
-        super::server(self.moment.after, self.node)?;
+        super::server(self.context.after, self.node)?;
         let here = self.name();
-        Some(if self.moment.sends("connected") {
+        Some(if self.context.sends("connected") {
             say!("{here} persists the new session, which is now established", "新会话已在{here:#}落盘，会话建立成功")
-        } else if self.moment.sends("ok") || self.moment.sends("error") || self.moment.sends("closed") {
+        } else if self.context.sends("ok") || self.context.sends("error") || self.context.sends("closed") {
             say!("{here} persists the transaction, then responds to the client", "事务已在{here:#}落盘，随后响应客户端")
-        } else if self.moment.sends("ack") {
+        } else if self.context.sends("ack") {
             say!(
                 "{here} persists the transaction and sends ACK to the leader",
                 "事务已在{here:#}落盘，向 Leader 返回 ACK"
             )
-        } else if ["new-epoch", "promised", "new-leader", "loaded"].iter().any(|kind| self.moment.sends(kind)) {
+        } else if ["new-epoch", "promised", "new-leader", "loaded"].iter().any(|kind| self.context.sends(kind)) {
             say!(
                 "{here} persists the epoch before sending it, so the epoch survives a crash",
                 "{here:#}先持久化 epoch 再发消息，宕机也不会丢失"
@@ -197,13 +197,13 @@ impl Event<'_> {
                 _ => None,
             };
         }
-        let before = super::server(self.moment.before, self.node)?;
-        if super::server(self.moment.after, self.node).is_some() {
+        let before = super::server(self.context.before, self.node)?;
+        if super::server(self.context.after, self.node).is_some() {
             return self.changed();
         }
-        let holder: Option<Hold> = queue(self.moment.before, self.node).first().map(|entry| entry.owner);
+        let holder: Option<Hold> = queue(self.context.before, self.node).first().map(|entry| entry.owner);
         let leads = before.is_leader();
-        Some(match holder.map(|hold| self.moment.display_name(hold.client)) {
+        Some(match holder.map(|hold| self.context.display_name(hold.client)) {
             Some(holder) if leads => say!(
                 "{here} crashes, leaving the ensemble without a leader; {holder}'s lock is already persisted",
                 "{here:#}宕机，暂时没有 Leader；{holder:#}的锁已经落盘"

@@ -46,7 +46,7 @@ pub(super) fn narrate(context: &EventContext) -> Option<Text> {
         },
         StepKind::Durable(_) => event.common().or_else(|| event.changed()).or_else(|| event.logged()),
         StepKind::Disconnected(peer) => event.disconnected(peer),
-        StepKind::Strike(_) => event.operation().or_else(|| event.on_fault()),
+        StepKind::Inject(_) => event.operation().or_else(|| event.on_fault()),
         StepKind::Start if context.sends("vote") => {
             let here = event.name();
             Some(say!("{here} starts and votes for itself", "{here:#}启动，先投票给自己"))
@@ -76,11 +76,11 @@ fn format_timeout(timeout: Span) -> String {
 
 impl Event<'_> {
     fn name(&self) -> Text {
-        self.moment.display_name(self.node)
+        self.context.display_name(self.node)
     }
 
     fn owner(&self, entry: &Entry) -> Text {
-        self.moment.display_name(entry.owner.client)
+        self.context.display_name(entry.owner.client)
     }
 
     fn session(&self, nodes: &[Arc<dyn Node>], entry: &Entry) -> Option<SessionId> {
@@ -90,15 +90,15 @@ impl Event<'_> {
     /// Whether this event ends the znode's session. A sandbox shows one caption for the timeout and the deletion.
     fn expires_in_sandbox(&self, entry: &Entry) -> bool {
         let mut clients = (0..self.node.0).map(NodeId).filter_map(|node| self.client_after(node));
-        let session = self.session(self.moment.before, entry).zip(server(self.moment.after, self.node));
+        let session = self.session(self.context.before, entry).zip(server(self.context.after, self.node));
         clients.any(|client| client.recipe().is_sandbox())
             && session.is_some_and(|(session, server)| server.tree().session(session).is_none())
     }
 
     /// Narrates a change to this server's queue.
     fn changed(&self) -> Option<Text> {
-        let before = queue(self.moment.before, self.node);
-        let after = queue(self.moment.after, self.node);
+        let before = queue(self.context.before, self.node);
+        let after = queue(self.context.after, self.node);
         let knows = |queue: &[Entry], entry: &Entry| queue.iter().any(|known| known.name == entry.name);
         let here = self.name();
         if let Some(added) = after.iter().find(|entry| !knows(&before, entry)) {
@@ -106,7 +106,7 @@ impl Event<'_> {
             let owner = self.owner(added);
             let index = after.iter().position(|entry| entry.name == added.name).unwrap_or_default();
             // A znode from before the client's restart belongs to another session, which will expire.
-            let session = |entry| self.session(self.moment.after, entry);
+            let session = |entry| self.session(self.context.after, entry);
             return Some(match index.checked_sub(1).map(|ahead| self.owner(&after[ahead])) {
                 Some(ahead) if ahead == owner && session(&after[index - 1]) == session(added) => say!(
                     "{owner} gets znode {number}, behind its own orphaned znode: a self-deadlock",

@@ -7,17 +7,17 @@ use faultline_protocol::prelude::*;
 impl Event<'_> {
     pub(super) fn on_peer_message(&self, from: NodeId, said: &PeerMessage) -> Option<Text> {
         let here = self.name();
-        let sender = self.moment.display_name(from);
+        let sender = self.context.display_name(from);
         Some(match said {
             PeerMessage::Vote { settled: true, vote, .. } => {
-                let leader = self.moment.display_name(vote.leader);
+                let leader = self.context.display_name(vote.leader);
                 say!(
                     "{sender} reports that {leader} is already the leader",
                     "{sender:#}发来通知：{leader:#}已当选 Leader"
                 )
             }
             PeerMessage::Vote { vote, .. } => {
-                let leader = self.moment.display_name(vote.leader);
+                let leader = self.context.display_name(vote.leader);
                 say!(
                     "{sender} votes for {leader}: the highest zxid wins, and the highest server ID breaks ties",
                     "{sender:#}投票给{leader:#}：zxid 大的优先，相同则比较 myid"

@@ -175,7 +175,7 @@ impl<M: CarriesRegister> Role for Client<M> {
         }
     }
 
-    fn intervene(&mut self, key: &str, arguments: &[u32], turn: &mut Turn<Self>) -> bool {
+    fn on_custom_fault(&mut self, key: &str, arguments: &[u32], turn: &mut Turn<Self>) -> bool {
         let Some(load) = self.setup.plan.as_on_demand().filter(|_| self.open.is_none()) else { return false };
         let Some(server) = load.chosen_server(arguments) else { return false };
 
@@ -191,7 +191,7 @@ impl<M: CarriesRegister> Role for Client<M> {
         true
     }
 
-    fn face(&self, _disk: &Diskless) -> NodeStatus {
+    fn status(&self, _disk: &Diskless) -> NodeStatus {
         status(self.open, self.last.as_ref())
     }
 }
@@ -200,12 +200,12 @@ fn status(open: Option<Verb>, last: Option<&Reply>) -> NodeStatus {
     match (open, last) {
         (Some(Verb::Read), _) => NodeStatus::new("Reading", "读取中", StatusKind::Waiting),
         (Some(Verb::Write(value)), _) => {
-            NodeStatus { word: say!("Writing {value}", "正在写 {value}"), mood: StatusKind::Waiting }
+            NodeStatus { word: say!("Writing {value}", "正在写 {value}"), kind: StatusKind::Waiting }
         }
         (Some(Verb::Delete), _) => NodeStatus::new("Deleting", "删除中", StatusKind::Waiting),
         (None, Some(Reply::Found(values))) => {
             let values = listed(values);
-            NodeStatus { word: say!("Read {values}", "读到 {}", values.zh), mood: StatusKind::Idle }
+            NodeStatus { word: say!("Read {values}", "读到 {}", values.zh), kind: StatusKind::Idle }
         }
         (None, Some(Reply::Done)) => NodeStatus::new("Done", "写入成功", StatusKind::Idle),
         (None, Some(Reply::Refused)) => NodeStatus::new("Rejected", "被拒绝", StatusKind::Idle),
@@ -221,7 +221,7 @@ pub fn narrate<M: CarriesRegister>(context: &EventContext) -> Option<Text> {
     let me = &context.display_name(context.step().node);
     let was_pending = context.ran::<Client<M>>().and_then(|(before, _)| before.open);
     match (context.step().kind, was_pending, after.open) {
-        (StepKind::Fire(_) | StepKind::Strike(_), None, Some(verb)) => {
+        (StepKind::Fire(_) | StepKind::Inject(_), None, Some(verb)) => {
             Some(narrate_request(me, verb, &context.display_name(context.sent::<M>().next()?.0)))
         }
         (StepKind::Fire(_) | StepKind::Deliver(_), Some(verb), None) => {

@@ -17,7 +17,7 @@ pub fn history<M: CarriesRegister>(context: &EventContext) -> History {
 
 fn checked(events: Vec<(Step, Event)>, clients: Vec<NodeId>, context: &EventContext) -> History {
     let mut history = linearizable::History::<Keys>::default();
-    let unversioned = |answer| VersionedAnswer { version: None, answer };
+    let unversioned = |response| VersionedAnswer { version: None, response };
     for (step, event) in events {
         let process = step.node.0.into();
         // The only possible error is harmless: a node that starts may have no pending operation to abandon.

@@ -102,9 +102,9 @@ impl Role for Server {
 
     fn fire(&mut self, timer: &Timer, turn: &mut Turn<Self>) {
         match timer {
-            Timer::Silence { ticket } => {
-                self.on_write_timeout(*ticket, turn);
-                self.on_read_timeout(*ticket, turn);
+            Timer::Silence { request_id } => {
+                self.on_write_timeout(*request_id, turn);
+                self.on_read_timeout(*request_id, turn);
             }
             Timer::HandOff { replica, .. } => self.replay_hint(*replica, turn),
             Timer::Purge => self.purge(turn),
@@ -127,7 +127,7 @@ impl Role for Server {
         self.finish(turn);
     }
 
-    fn intervene(&mut self, key: &str, _arguments: &[u32], turn: &mut Turn<Self>) -> bool {
+    fn on_custom_fault(&mut self, key: &str, _arguments: &[u32], turn: &mut Turn<Self>) -> bool {
         match key {
             RUN_REPAIR => self.begin_read(None, turn),
             LOSE_DISK if !self.may_lose_disk(turn) => return false,
@@ -140,14 +140,14 @@ impl Role for Server {
         true
     }
 
-    fn face(&self, disk: &Disk) -> NodeStatus {
+    fn status(&self, disk: &Disk) -> NodeStatus {
         match &disk.versions {
             Versions::Nothing if disk.hints.is_empty() => NodeStatus::new("Empty", "无数据", StatusKind::Idle),
             Versions::Nothing => NodeStatus::new("Has hints", "存有 hint", StatusKind::Holding),
             versions if versions.is_tombstone() => NodeStatus::new("Tombstone", "墓碑", StatusKind::Idle),
             versions => {
                 let values = versions.told();
-                NodeStatus { word: say!("Stores {values}", "存有 {}", values.zh), mood: StatusKind::Idle }
+                NodeStatus { word: say!("Stores {values}", "存有 {}", values.zh), kind: StatusKind::Idle }
             }
         }
     }
@@ -175,20 +175,20 @@ impl Server {
                 self.on_request(PendingRequest { client: from, number: *number }, *verb, session, turn);
             }
             Message::Client(_) => {}
-            Message::Store { ticket, versions } | Message::Repair { ticket, versions } => {
+            Message::Store { request_id, versions } | Message::Repair { request_id, versions } => {
                 self.store(versions, turn);
-                self.deferred.when_durable.push((from, Message::Ack { ticket: *ticket }));
+                self.deferred.when_durable.push((from, Message::Ack { request_id: *request_id }));
             }
-            Message::StandIn { ticket, replica, versions } => {
+            Message::StandIn { request_id, replica, versions } => {
                 self.store_hint(*replica, versions, turn);
-                self.deferred.when_durable.push((from, Message::Ack { ticket: *ticket }));
+                self.deferred.when_durable.push((from, Message::Ack { request_id: *request_id }));
             }
-            Message::Ack { ticket } => {
-                self.on_write_ack(*ticket, from, turn);
-                self.on_repair_ack(*ticket, from, turn);
+            Message::Ack { request_id } => {
+                self.on_write_ack(*request_id, from, turn);
+                self.on_repair_ack(*request_id, from, turn);
             }
-            Message::Fetch { ticket, of_stand_in } => self.on_fetch(*ticket, from, *of_stand_in, turn),
-            Message::Copy { ticket, versions } => self.on_read_response(*ticket, from, versions, turn),
+            Message::Fetch { request_id, of_stand_in } => self.on_fetch(*request_id, from, *of_stand_in, turn),
+            Message::Copy { request_id, versions } => self.on_read_response(*request_id, from, versions, turn),
             Message::Hint { versions } => self.on_hint(from, versions, turn),
             Message::Taken { versions } => self.on_hint_ack(from, versions, turn),
             Message::Up => self.replay_hint(from, turn),
@@ -234,7 +234,7 @@ impl Server {
         } else {
             disk.versions.clone()
         };
-        self.send(from, Message::Copy { ticket: request_id, versions }, turn);
+        self.send(from, Message::Copy { request_id, versions }, turn);
     }
 
     /// A tombstone's remaining grace period; `None` unless it is a timestamped tombstone.
@@ -269,7 +269,7 @@ impl Server {
     /// Starts a read, write or repair, with its timeout.
     fn next_request_id(&mut self, turn: &mut Turn<Self>) -> RequestId {
         self.request_id.number += 1;
-        turn.set(Timer::Silence { ticket: self.request_id }, self.settings.replica_timeout());
+        turn.set(Timer::Silence { request_id: self.request_id }, self.settings.replica_timeout());
         self.request_id
     }
 

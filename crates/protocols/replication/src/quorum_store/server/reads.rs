@@ -47,7 +47,7 @@ impl Server {
         let request_id = self.next_request_id(turn);
         let replicas = self.settings.replicas(turn.now());
         for &replica in &replicas {
-            self.send(replica, Message::Fetch { ticket: request_id, of_stand_in: false }, turn);
+            self.send(replica, Message::Fetch { request_id, of_stand_in: false }, turn);
         }
         let stage = pending.map_or(Stage::Comparing, Stage::Collecting);
         self.reads.insert(request_id, Read { stage, replicas, stand_ins: Vec::new(), copies: Vec::new() });
@@ -74,7 +74,7 @@ impl Server {
             if stale.is_empty() {
                 self.respond(pending, &read, turn);
                 if repair != ReadRepair::After {
-                    return turn.cancel(Timer::Silence { ticket: request_id });
+                    return turn.cancel(Timer::Silence { request_id });
                 }
             }
             read.stage = if stale.is_empty() { Stage::Comparing } else { Stage::WritingBack(pending, stale) };
@@ -82,7 +82,7 @@ impl Server {
         if matches!(read.stage, Stage::Comparing) {
             self.repair(request_id, &mut read, turn);
             if read.has_all_responses() {
-                return turn.cancel(Timer::Silence { ticket: request_id });
+                return turn.cancel(Timer::Silence { request_id });
             }
         }
         self.reads.insert(request_id, read);
@@ -98,7 +98,7 @@ impl Server {
             && let Some(read) = self.reads.remove(&request_id)
         {
             self.respond(pending, &read, turn);
-            turn.cancel(Timer::Silence { ticket: request_id });
+            turn.cancel(Timer::Silence { request_id });
         }
     }
 
@@ -109,10 +109,10 @@ impl Server {
             Stage::Collecting(_) if read.stand_ins.is_empty() && !fallbacks.is_empty() => {
                 read.stand_ins = fallbacks.into_iter().take(read.replicas.len() - read.copies.len()).collect();
                 for &fallback in &read.stand_ins {
-                    self.send(fallback, Message::Fetch { ticket: request_id, of_stand_in: true }, turn);
+                    self.send(fallback, Message::Fetch { request_id, of_stand_in: true }, turn);
                 }
                 self.reads.insert(request_id, read);
-                turn.set(Timer::Silence { ticket: request_id }, self.settings.replica_timeout());
+                turn.set(Timer::Silence { request_id }, self.settings.replica_timeout());
             }
             Stage::Collecting(PendingRequest { client, number })
             | Stage::WritingBack(PendingRequest { client, number }, _) => {
@@ -140,7 +140,7 @@ impl Server {
             if differs && read.replicas.contains(server) {
                 versions.clone_from(&merged);
                 stale.push(*server);
-                self.send(*server, Message::Repair { ticket: request_id, versions: merged.clone() }, turn);
+                self.send(*server, Message::Repair { request_id, versions: merged.clone() }, turn);
             }
         }
         stale

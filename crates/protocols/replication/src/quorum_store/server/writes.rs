@@ -52,10 +52,10 @@ impl Server {
             Versions::Last(Cell { stamp: turn.wall(), value })
         };
         for &replica in &replicas {
-            let store = Message::Store { ticket: request_id, versions: versions.clone() };
+            let store = Message::Store { request_id, versions: versions.clone() };
             // A dot is sent only once its counter is durable.
             match (settings.keeps_siblings, replica == turn.me()) {
-                (true, true) => self.deferred.when_durable.push((replica, Message::Ack { ticket: request_id })),
+                (true, true) => self.deferred.when_durable.push((replica, Message::Ack { request_id })),
                 (true, false) => self.deferred.when_durable.push((replica, store)),
                 (false, _) => self.send(replica, store, turn),
             }
@@ -79,7 +79,7 @@ impl Server {
         }
         if write.missing.is_empty() {
             self.writes.remove(&request_id);
-            turn.cancel(Timer::Silence { ticket: request_id });
+            turn.cancel(Timer::Silence { request_id });
         }
     }
 
@@ -91,12 +91,12 @@ impl Server {
                 *assigned = Some(fallback);
                 self.send(
                     fallback,
-                    Message::StandIn { ticket: request_id, replica: *replica, versions: write.versions.clone() },
+                    Message::StandIn { request_id, replica: *replica, versions: write.versions.clone() },
                     turn,
                 );
             }
             self.writes.insert(request_id, Write { has_timed_out: true, ..write });
-            return turn.set(Timer::Silence { ticket: request_id }, self.settings.replica_timeout());
+            return turn.set(Timer::Silence { request_id }, self.settings.replica_timeout());
         }
         if let Some(PendingRequest { client, number }) = write.pending {
             turn.send(client, Message::Client(ClientMessage::Error { number }));

@@ -69,7 +69,7 @@ impl Instance {
     }
 
     fn call_redis(&mut self, step: Step, command: Command, handler: Handler, turn: &mut Turn<Instance>) {
-        let message = Message::Redis(Redis::Ask { number: handler.number, command });
+        let message = Message::Redis(Redis::Request { number: handler.number, command });
         self.call(self.redis_master, message, Handler { redis_step: Some(step), ..handler }, turn);
     }
 

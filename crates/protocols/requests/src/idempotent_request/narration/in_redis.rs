@@ -8,7 +8,7 @@ use faultline_protocol::prelude::*;
 
 /// The server executes a command.
 pub(super) fn executes(context: &EventContext, command: &Command, here: &Text) -> Option<Text> {
-    let Message::Redis(Redis::Answer { reply, .. }) = context.sent::<Message>().next()?.1 else { return None };
+    let Message::Redis(Redis::Response { reply, .. }) = context.sent::<Message>().next()?.1 else { return None };
     let (before, _) = context.ran::<Server>()?;
     let ttl = command.lease().map(Span::short);
     Some(match (command, reply, ttl) {

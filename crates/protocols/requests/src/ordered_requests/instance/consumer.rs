@@ -60,7 +60,7 @@ impl Consumer {
     }
 
     fn has_locks(&self) -> bool {
-        self.settings.way == Strategy::LockedQueue
+        self.settings.strategy == Strategy::LockedQueue
     }
 
     pub fn report(&mut self, turn: &mut Turn<Instance>) {

@@ -89,10 +89,10 @@ impl Role for Instance {
         match (message, &mut self.source) {
             (Message::Do(step), _) => self.workers.enqueue(*step, None),
             (Message::Broker(message), Source::Broker(consumer)) => consumer.receive(message, &mut self.workers, turn),
-            (Message::Store(store::Message::Answer { call, answer }), _) => {
-                self.workers.written(call.job, answer, turn)
+            (Message::Store(store::Message::Response { call, response }), _) => {
+                self.workers.written(call.job, response, turn)
             }
-            (Message::Redis(Redis::Answer { number, reply }), _) => self.workers.lock_answered(*number, reply, turn),
+            (Message::Redis(Redis::Response { number, reply }), _) => self.workers.lock_answered(*number, reply, turn),
             _ => {}
         }
         self.advance(turn);
@@ -117,7 +117,7 @@ impl Role for Instance {
         self.advance(turn);
     }
 
-    fn intervene(&mut self, key: &str, _arguments: &[u32], turn: &mut Turn<Instance>) -> bool {
+    fn on_custom_fault(&mut self, key: &str, _arguments: &[u32], turn: &mut Turn<Instance>) -> bool {
         let joins = key == JOIN && matches!(self.source, Source::None);
         if joins {
             self.join(turn);
@@ -126,7 +126,7 @@ impl Role for Instance {
         joins
     }
 
-    fn face(&self, _disk: &Diskless) -> NodeStatus {
+    fn status(&self, _disk: &Diskless) -> NodeStatus {
         match (self.jobs().len(), &self.source) {
             (0, Source::None) => NodeStatus::new("Standby", "未加入", StatusKind::Idle),
             (0, _) => NodeStatus::new("Idle", "空闲", StatusKind::Idle),

@@ -98,7 +98,7 @@ impl Job {
         let key = self.step.key_text().into();
         let value = self.token(turn);
         let command = Command::Set { key, value, only_new: true, expires_ms: Some(LOCK_LEASE_MS) };
-        turn.send(settings.redis(), Message::Redis(Redis::Ask { number: self.number, command }));
+        turn.send(settings.redis(), Message::Redis(Redis::Request { number: self.number, command }));
         self.retry_after(REDIS_TIMEOUT, turn);
     }
 
@@ -116,7 +116,7 @@ impl Job {
         let call = Call { step: self.step, job: self.number };
         turn.send_connected(
             settings.store(),
-            Message::Store(store::Message::Ask { call, query: Query::Transact(writes) }),
+            Message::Store(store::Message::Request { call, query: Query::Transact(writes) }),
         );
     }
 
@@ -135,10 +135,10 @@ impl Job {
 
     fn release_thread(&mut self, phase: Phase, settings: &Settings, turn: &mut Turn<Instance>) {
         self.phase = phase;
-        if settings.way == Strategy::Lock {
+        if settings.strategy == Strategy::Lock {
             let command =
                 Command::Eval(Script::DeleteIfMine { key: self.step.key_text().into(), token: self.token(turn) });
-            turn.send(settings.redis(), Message::Redis(Redis::Ask { number: self.number, command }));
+            turn.send(settings.redis(), Message::Redis(Redis::Request { number: self.number, command }));
         }
     }
 
@@ -171,7 +171,7 @@ impl Workers {
     pub fn enqueue(&mut self, step: Step, origin: Option<Origin>) {
         // A different hash from the ring's or the partitioner's, or an instance's keys would share a few threads.
         let by_key = Some(step.key % self.settings.threads);
-        let queue = match self.settings.way {
+        let queue = match self.settings.strategy {
             Strategy::Any | Strategy::Hash | Strategy::Lock => None,
             Strategy::HashQueue => by_key,
             Strategy::Partitions | Strategy::LockedQueue if self.settings.fans_out => by_key,
@@ -197,7 +197,7 @@ impl Workers {
             let is_runnable =
                 |job: &Job| job.phase == Phase::Queued && !self.jobs.iter().any(|other| other.blocks(job));
             let Some(index) = self.jobs.iter().position(is_runnable) else { return };
-            match self.settings.way {
+            match self.settings.strategy {
                 Strategy::Lock => self.jobs[index].lock(&self.settings, turn),
                 _ => self.jobs[index].work(&self.settings, turn),
             }

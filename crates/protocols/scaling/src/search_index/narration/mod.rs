@@ -14,7 +14,7 @@ use faultline_protocol::prelude::*;
 
 pub(super) fn narrate(context: &EventContext) -> Option<Text> {
     let here = &context.display_name(context.step().node);
-    if let StepKind::Lose(..) | StepKind::Strike(_) | StepKind::Heal(_) = context.step().kind {
+    if let StepKind::Lose(..) | StepKind::Inject(_) | StepKind::Heal(_) = context.step().kind {
         operation(context)
     } else if let Some((application, _)) = context.runs::<Application>() {
         at_application(context, application)
@@ -94,7 +94,7 @@ fn at_application(context: &EventContext, application: &Application) -> Option<T
         })
     };
     match context.delivered()? {
-        Message::Store(store::Message::Answer { call, answer }) => match answer {
+        Message::Store(store::Message::Response { call, response }) => match response {
             Response::Committed if writes > 0 => Some(Text::new(
                 "The commit succeeds, and the application then writes to the index",
                 "数据库已提交，应用接着写索引",
@@ -151,7 +151,7 @@ const LOOKUP: Text = Text::new(
 
 /// Narrates an action from its first message.
 fn action_started(message: &Message) -> Option<Text> {
-    let Message::Store(store::Message::Ask { query, .. }) = message else {
+    let Message::Store(store::Message::Request { query, .. }) = message else {
         return Some(Text::new("The application runs a search", "应用发起搜索"));
     };
     let Query::Transact(writes) = query else {

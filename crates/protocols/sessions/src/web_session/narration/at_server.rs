@@ -54,7 +54,7 @@ impl Event<'_> {
                 "{here:#}没有{session:#}副本，向{holder:#}拉取"
             ));
         }
-        Some(match self.settings.keeping {
+        Some(match self.settings.storage {
             Storage::Token => {
                 say!("{here} accepts the token and reads the session from it", "{here:#}接受令牌，从中读出会话")
             }
@@ -142,7 +142,7 @@ impl Event<'_> {
         }
         let count = self.replications();
         let peers = counted(count, "peer", "节点");
-        Some(match (self.response().map(|response| response.page), self.settings.keeping, count) {
+        Some(match (self.response().map(|response| response.page), self.settings.storage, count) {
             (Some(Page::PleaseLogIn), ..) => {
                 say!(
                     "The session was invalidated while {here} was processing {request}",
@@ -181,15 +181,15 @@ impl Event<'_> {
 
     pub(super) fn redis_message(&self, sender: &Text, message: &Redis) -> Option<Text> {
         match message {
-            Redis::Ask { command, .. } => self.at_redis(sender, command),
-            Redis::Answer { number, reply } => Some(self.redis_reply(number / COMMANDS_OF_A_REQUEST, reply)),
+            Redis::Request { command, .. } => self.at_redis(sender, command),
+            Redis::Response { number, reply } => Some(self.redis_reply(number / COMMANDS_OF_A_REQUEST, reply)),
             _ => None,
         }
     }
 
     fn redis_reply(&self, number: u32, reply: &Reply) -> Text {
         let here = self.here;
-        let uses_tokens = self.settings.keeping == Storage::Token;
+        let uses_tokens = self.settings.storage == Storage::Token;
         match (reply, self.response().map(|response| response.page), self.command()) {
             (_, None, Some(Command::Del { .. })) => {
                 say!("{here} deletes the session to log the user out", "用户登出，{here:#}删除会话")
@@ -245,7 +245,7 @@ impl Event<'_> {
                     "会话已保存，{here:#}存入本地缓存并返回响应"
                 )
             }
-            (_, Some(_), _) if self.settings.keeping == Storage::Above && self.mutated_in_place(number) => {
+            (_, Some(_), _) if self.settings.storage == Storage::Above && self.mutated_in_place(number) => {
                 say!("{here} responds, but the new item was not saved", "{here:#}返回响应，但新加的商品没有保存")
             }
             (_, Some(_), _) => say!("The session is saved, and {here} responds", "会话已保存，{here:#}返回响应"),
@@ -269,7 +269,7 @@ impl Event<'_> {
 
     fn at_redis(&self, sender: &Text, command: &Command) -> Option<Text> {
         let reply = self.sent(|_, message| match message {
-            super::Message::Store(Redis::Answer { reply, .. }) => Some(reply.clone()),
+            super::Message::Store(Redis::Response { reply, .. }) => Some(reply.clone()),
             _ => None,
         });
         let key = match command {

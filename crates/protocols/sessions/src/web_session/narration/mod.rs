@@ -41,7 +41,7 @@ pub(super) fn narrate(context: &EventContext) -> Option<Text> {
             keys.map(|_| say!("{here} has persisted its signing keys", "{here:#}的密钥已落盘"))
         }
         StepKind::Disconnected(peer) => event.disconnected(peer),
-        StepKind::Strike(_) => event.fault(),
+        StepKind::Inject(_) => event.fault(),
         _ => None,
     }
 }
@@ -93,13 +93,13 @@ impl Event<'_> {
 
     /// The HTTP response sent in this event.
     fn response(&self) -> Option<HttpResponse> {
-        self.sent(|_, message| if let Message::Answer(response) = message { Some(response.clone()) } else { None })
+        self.sent(|_, message| if let Message::Response(response) = message { Some(response.clone()) } else { None })
     }
 
     /// The Redis command sent in this event.
     fn command(&self) -> Option<Command> {
         self.sent(|_, message| match message {
-            Message::Store(Redis::Ask { command, .. }) => Some(command.clone()),
+            Message::Store(Redis::Request { command, .. }) => Some(command.clone()),
             _ => None,
         })
     }
@@ -136,7 +136,7 @@ impl Event<'_> {
 
     /// Where this run stores sessions.
     fn premise(&self) -> Text {
-        match self.settings.keeping {
+        match self.settings.storage {
             Storage::Memory => Text::new(
                 "Each session is stored only in the memory of the server that created it",
                 "会话只保存在创建它的那台服务器的内存里",
@@ -168,15 +168,15 @@ impl Event<'_> {
         let here = self.here;
         let sender = &self.context.display_name(from);
         match message {
-            Message::Ask(request) if self.server().is_some() => self.request_at_server(request),
-            Message::Ask(request) => Some(self.routed(request)),
-            Message::Answer(response) if self.settings.server_index(from).is_some() => Some(match response.page {
+            Message::Request(request) if self.server().is_some() => self.request_at_server(request),
+            Message::Request(request) => Some(self.routed(request)),
+            Message::Response(response) if self.settings.server_index(from).is_some() => Some(match response.page {
                 Page::Error => {
                     say!("{here} forwards the error page from {sender}", "{here:#}转发{sender:#}返回的错误页")
                 }
                 _ => say!("{here} forwards the response from {sender}", "{here:#}转发{sender:#}的响应"),
             }),
-            Message::Answer(response) => self.response_at_browser(response),
+            Message::Response(response) => self.response_at_browser(response),
             Message::Join => Some(say!("{here} adds {sender} to the pool", "{here:#}开始向{sender:#}转发请求")),
             Message::Leave => {
                 Some(say!("{here} stops routing requests to {sender}", "{here:#}不再向{sender:#}转发请求"))
@@ -189,7 +189,7 @@ impl Event<'_> {
     fn user_action(&self) -> Option<Text> {
         let here = self.here;
         let action =
-            self.sent(|_, message| if let Message::Ask(request) = message { Some(request.action) } else { None })?;
+            self.sent(|_, message| if let Message::Request(request) = message { Some(request.action) } else { None })?;
         let tabs = self.settings.tabs;
         Some(match action {
             Action::LogIn { .. } => say!("{here} logs in with a username and password", "{here:#}输入用户名和密码登录"),
@@ -287,7 +287,7 @@ impl Event<'_> {
     fn routed(&self, http_request: &HttpRequest) -> Text {
         let here = self.here;
         let request = self.request_name(http_request.number);
-        let Some(to) = self.sent(|to, message| matches!(message, Message::Ask(_)).then_some(to)) else {
+        let Some(to) = self.sent(|to, message| matches!(message, Message::Request(_)).then_some(to)) else {
             return say!("{here} has no server available, so {request} fails", "没有可用的服务器，{request:#}失败");
         };
         let server = self.context.display_name(to);
@@ -322,7 +322,7 @@ impl Event<'_> {
         if role::<Browser>(self.context.after, self.node).is_some() {
             return Some(say!("{here} loses the connection to {peer}", "{here:#}与{peer:#}的连接断开"));
         }
-        let retries = self.sent(|_, message| matches!(message, Message::Ask(_)).then_some(())).is_some();
+        let retries = self.sent(|_, message| matches!(message, Message::Request(_)).then_some(())).is_some();
         Some(match (self.server(), self.replications()) {
             (None, _) if self.response().is_some() => say!(
                 "{here} loses its connection to {peer} with a write in flight, and returns an error without retrying",
@@ -383,7 +383,7 @@ impl Event<'_> {
     fn attack(&self) -> Option<Text> {
         let here = self.here;
         let request =
-            self.sent(|_, message| if let Message::Ask(request) = message { Some(request.clone()) } else { None })?;
+            self.sent(|_, message| if let Message::Request(request) = message { Some(request.clone()) } else { None })?;
         if !is_foreign(request.number) {
             return None;
         }

@@ -33,8 +33,7 @@ pub struct LocalSession {
     /// The last access time, by this server's wall clock.
     pub used: WallTime,
     /// The role.
-    #[doc(alias = "role")]
-    pub part: ReplicaRole,
+    pub role: ReplicaRole,
 }
 
 impl Server {
@@ -84,16 +83,16 @@ impl Server {
             return;
         };
         let session = changed(now, request.action);
-        let before = self.sessions.get(&id).map(|kept| kept.part);
-        let role = match self.settings.keeping {
+        let before = self.sessions.get(&id).map(|kept| kept.role);
+        let role = match self.settings.storage {
             Storage::Backup => ReplicaRole::Primary { backup: self.pick_backup(before) },
             _ => ReplicaRole::Primary { backup: None },
         };
-        self.sessions.insert(id, LocalSession { session, used: turn.wall(), part: role });
+        self.sessions.insert(id, LocalSession { session, used: turn.wall(), role });
         let page = Page::Shows { id, session };
         // Replication sees `setAttribute` calls, not in-place mutations.
         let is_set = self.settings.mistake != Mistake::ChangesInPlace || !matches!(request.action, Action::Add { .. });
-        match (self.settings.keeping, role) {
+        match (self.settings.storage, role) {
             (Storage::AllToAll, _) => {
                 let attribute = match request.action {
                     Action::Add { attribute, .. } if is_set => Some((attribute, session.contents.attribute(attribute))),
@@ -176,7 +175,7 @@ impl Server {
         let goodbye = Page::Goodbye { id };
         if self.settings.replicates() {
             self.broadcast(&Peer::Gone { number, id }, turn);
-            let all = self.settings.keeping == Storage::Backup || self.settings.synchronous;
+            let all = self.settings.storage == Storage::Backup || self.settings.synchronous;
             let wait = if all { self.peers.clone() } else { SortedSet::default() };
             self.respond_after_acks(number, wait, goodbye, turn);
         } else {
@@ -236,12 +235,12 @@ impl Server {
     }
 
     fn insert_session(&mut self, id: SessionId, session: Session, role: ReplicaRole, used: WallTime) {
-        self.sessions.insert(id, LocalSession { session, used, part: role });
+        self.sessions.insert(id, LocalSession { session, used, role });
     }
 
     /// Acknowledges a change if its sender is waiting.
     fn acknowledge(&self, to: NodeId, number: u32, turn: &mut Turn) {
-        if self.settings.synchronous || self.settings.keeping == Storage::Backup {
+        if self.settings.synchronous || self.settings.storage == Storage::Backup {
             turn.send_connected(to, Message::Peer(Peer::Stored { number }));
         }
     }
@@ -267,10 +266,10 @@ impl Server {
         if self.is_member {
             self.peers.insert(to);
         }
-        let is_all = self.settings.keeping == Storage::AllToAll;
+        let is_all = self.settings.storage == Storage::AllToAll;
         let sessions = self.sessions.iter().filter(|_| is_all).map(|(id, kept)| (*id, kept.session)).collect();
         let primary = turn.me();
-        let located = self.sessions.iter().filter_map(|(id, kept)| match kept.part {
+        let located = self.sessions.iter().filter_map(|(id, kept)| match kept.role {
             ReplicaRole::Primary { backup } if !is_all => Some((*id, Located { primary, backup })),
             _ => None,
         });
@@ -283,7 +282,7 @@ impl Server {
     pub(super) fn on_peer_failure(&mut self, peer: NodeId, turn: &mut Turn) {
         self.peers.remove(&peer);
         self.awaits.remove(&peer);
-        if self.settings.keeping == Storage::Backup {
+        if self.settings.storage == Storage::Backup {
             self.re_replicate(peer, turn);
         }
         let waiting: Vec<(u32, Stage)> = self.jobs.iter().map(|(number, job)| (*number, job.stage.clone())).collect();
@@ -308,11 +307,11 @@ impl Server {
             role == ReplicaRole::Primary { backup: Some(failed) } || role == ReplicaRole::Backup { primary: failed }
         };
         let unreplicated: Vec<SessionId> =
-            self.sessions.iter().filter(|(_, kept)| had(kept.part)).map(|(id, _)| *id).collect();
+            self.sessions.iter().filter(|(_, kept)| had(kept.role)).map(|(id, _)| *id).collect();
         let backup = self.pick_backup(None);
         for id in unreplicated {
             let Some(kept) = self.sessions.get_mut(&id) else { continue };
-            kept.part = ReplicaRole::Primary { backup };
+            kept.role = ReplicaRole::Primary { backup };
             let session = kept.session;
             if let Some(backup) = backup {
                 // No request waits for this acknowledgement.

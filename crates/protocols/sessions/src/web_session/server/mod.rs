@@ -111,7 +111,7 @@ impl Server {
     /// Looks up a cookie's session.
     fn find(&mut self, number: u32, cookie: &Cookie, turn: &mut Turn) {
         let id = cookie.id();
-        match (self.settings.keeping, &cookie.holds) {
+        match (self.settings.storage, &cookie.holds) {
             (Storage::Memory | Storage::AllToAll, _) => {
                 let session = self.lookup(id, turn.wall());
                 self.found(number, session, turn);
@@ -145,7 +145,7 @@ impl Server {
             return;
         };
         let id = session_of(&request);
-        match self.settings.keeping {
+        match self.settings.storage {
             Storage::Memory | Storage::AllToAll | Storage::Backup => {
                 self.save_in_memory(number, id, read, &request, turn)
             }
@@ -166,7 +166,7 @@ impl Server {
             self.respond(number, goodbye, turn);
             return;
         }
-        match self.settings.keeping {
+        match self.settings.storage {
             Storage::Memory | Storage::AllToAll | Storage::Backup => self.invalidate(number, id, turn),
             Storage::Container | Storage::Above => self.delete(number, id, turn),
             Storage::Token if self.settings.denylist => self.deny(number, id, turn),
@@ -183,13 +183,13 @@ impl Server {
             Page::Error => SetCookie::Keep,
         };
         let keeps = matches!(page, Page::Shows { id, .. } if self.sessions.contains_key(&id));
-        turn.send_connected(job.balancer, Message::Answer(HttpResponse { number, page, cookie, keeps }));
+        turn.send_connected(job.balancer, Message::Response(HttpResponse { number, page, cookie, keeps }));
     }
 
     /// A token is reissued with every page. A session ID is set at login, and again if its route changes.
     fn cookie(&self, request: &HttpRequest, id: SessionId, session: Session, turn: &Turn) -> SetCookie {
         let route = (self.settings.routing == Routing::Cookie).then_some(self.place);
-        let holds = match self.settings.keeping {
+        let holds = match self.settings.storage {
             Storage::Token => Holds::Token(self.sign(id, session, turn.wall())),
             _ => Holds::Identifier(id),
         };
@@ -267,9 +267,9 @@ impl Role for Server {
 
     fn receive(&mut self, from: NodeId, message: &Message, turn: &mut Turn) {
         match message {
-            Message::Ask(request) => self.on_request(from, request, turn),
+            Message::Request(request) => self.on_request(from, request, turn),
             Message::Peer(peer) => self.on_peer_message(from, peer, turn),
-            Message::Store(redis::message::Message::Answer { number, reply }) => {
+            Message::Store(redis::message::Message::Response { number, reply }) => {
                 self.on_redis_reply(*number, reply, turn)
             }
             _ => {}
@@ -290,14 +290,14 @@ impl Role for Server {
     }
 
     /// `join` and `leave` bracket a deployment. `publish-key` accepts the next key, and `rotate-key` signs with it.
-    fn intervene(&mut self, key: &str, _arguments: &[u32], turn: &mut Turn) -> bool {
+    fn on_custom_fault(&mut self, key: &str, _arguments: &[u32], turn: &mut Turn) -> bool {
         match key {
             "join" if !self.is_member => self.start_joining(turn),
             "leave" if self.is_member => {
                 self.is_member = false;
                 turn.send_connected(self.settings.balancer(), Message::Leave);
             }
-            "publish-key" | "rotate-key" if self.settings.keeping == Storage::Token => {
+            "publish-key" | "rotate-key" if self.settings.storage == Storage::Token => {
                 match key {
                     "publish-key" => self.keys.publish(),
                     _ => self.keys.rotate(self.settings.mistake == Mistake::DropsOldKey),
@@ -310,14 +310,14 @@ impl Role for Server {
         true
     }
 
-    fn face(&self, _disk: &Keys) -> NodeStatus {
+    fn status(&self, _disk: &Keys) -> NodeStatus {
         match (self.jobs.is_empty(), self.is_member) {
-            (false, _) => NodeStatus { word: Text::new("Serving", "处理中"), mood: StatusKind::Busy },
+            (false, _) => NodeStatus { word: Text::new("Serving", "处理中"), kind: StatusKind::Busy },
             (true, _) if !self.awaits.is_empty() => {
-                NodeStatus { word: Text::new("Joining", "加入中"), mood: StatusKind::Waiting }
+                NodeStatus { word: Text::new("Joining", "加入中"), kind: StatusKind::Waiting }
             }
-            (true, false) => NodeStatus { word: Text::new("Out of pool", "未接入流量"), mood: StatusKind::Idle },
-            (true, true) => NodeStatus { word: Text::new("Up", "正常"), mood: StatusKind::Idle },
+            (true, false) => NodeStatus { word: Text::new("Out of pool", "未接入流量"), kind: StatusKind::Idle },
+            (true, true) => NodeStatus { word: Text::new("Up", "正常"), kind: StatusKind::Idle },
         }
     }
 }

@@ -57,7 +57,7 @@ impl Server {
         job.stage = Stage::Store(step);
         job.commands += 1;
         let command_id = command_number(number, job.commands);
-        turn.send(store, Message::Store(redis::message::Message::Ask { number: command_id, command }));
+        turn.send(store, Message::Store(redis::message::Message::Request { number: command_id, command }));
         turn.set(ServerTimer::NoStore(number), self.settings.store_wait);
     }
 
@@ -67,7 +67,7 @@ impl Server {
 
     pub(super) fn load(&mut self, number: u32, id: SessionId, turn: &mut Turn) {
         let local = if self.settings.local_copy { self.lookup(id, turn.wall()) } else { None };
-        match (local, self.settings.keeping) {
+        match (local, self.settings.storage) {
             (Some(session), _) => self.found(number, Some(session), turn),
             (None, Storage::Above) => {
                 self.send_to_redis(number, Step::Loading, Command::Hgetall { key: key_of(id) }, turn)
@@ -81,7 +81,7 @@ impl Server {
         let Some(job) = self.jobs.get(&number) else { return };
         let key = key_of(id);
         let action = job.request.action;
-        match (self.settings.keeping, action) {
+        match (self.settings.storage, action) {
             (Storage::Above, Action::LogIn { .. }) => {
                 let fields = session.fields().into_iter().chain([used()]).collect();
                 self.send_to_redis(number, Step::Saving(session), Command::Hset { key, fields }, turn);
@@ -148,7 +148,7 @@ impl Server {
             (Step::Asking(_), _) => self.found(number, None, turn),
             // The session was invalidated or expired meanwhile, so nothing is written.
             (Step::Checking(_), Reply::Integer(0)) => self.respond(number, Page::Error, turn),
-            (Step::Renewing(_), Reply::Integer(0)) if self.settings.keeping == Storage::Container => {
+            (Step::Renewing(_), Reply::Integer(0)) if self.settings.storage == Storage::Container => {
                 self.respond(number, Page::PleaseLogIn, turn);
             }
             (Step::Checking(session), _) => {
@@ -157,7 +157,7 @@ impl Server {
                 let fields = changed.into_iter().chain([used()]).collect();
                 self.send_to_redis(number, Step::Saving(session), Command::Hset { key: key_of(id), fields }, turn);
             }
-            (Step::Saving(session), _) if self.settings.keeping == Storage::Above => {
+            (Step::Saving(session), _) if self.settings.storage == Storage::Above => {
                 self.renew(number, id, session, turn);
             }
             (Step::Saving(session) | Step::Renewing(session), _) => self.saved(number, id, session, turn),
@@ -167,7 +167,7 @@ impl Server {
 
     fn saved(&mut self, number: u32, id: SessionId, session: Session, turn: &mut Turn) {
         if self.settings.local_copy {
-            let kept = LocalSession { session, used: turn.wall(), part: ReplicaRole::Primary { backup: None } };
+            let kept = LocalSession { session, used: turn.wall(), role: ReplicaRole::Primary { backup: None } };
             self.sessions.insert(id, kept);
         }
         self.respond(number, Page::Shows { id, session }, turn);

@@ -22,7 +22,7 @@ pub(super) fn narrate(context: &EventContext) -> Option<Text> {
         StepKind::Deliver(message) => {
             event.deliver(&context.display_name(context.trace.message(message).name.from), context.delivered()?)
         }
-        StepKind::Strike(_) => event.fault(),
+        StepKind::Inject(_) => event.fault(),
         _ => {
             if let Some(record) = context.durable() {
                 event.durable_at_sender(record)

@@ -12,8 +12,7 @@ use faultline_sim::sorted::{SortedMap, SortedSet};
 /// The state and the check of one property, fed by the observer.
 pub trait Watch<P: Probe>: Clone + Default + Serialize + Send + Sync + 'static {
     /// Evaluates the property at this step.
-    #[doc(alias = "evaluate")]
-    fn judge(&mut self, view: &View, observations: &[Observation]) -> MonitorOutput;
+    fn evaluate(&mut self, view: &View, observations: &[Observation]) -> MonitorOutput;
 }
 
 #[derive(Clone, Default, Serialize)]
@@ -24,7 +23,9 @@ struct Memory<W> {
 
 /// The monitor that checks `W` on the protocol `P`.
 pub fn monitor<P: Probe, W: Watch<P>>() -> Box<dyn Monitor> {
-    watching(Memory::<W>::default(), |Memory { observer, watch }, view| watch.judge(view, &observer.observe::<P>(view)))
+    watching(Memory::<W>::default(), |Memory { observer, watch }, view| {
+        watch.evaluate(view, &observer.observe::<P>(view))
+    })
 }
 
 /// A bit set of nodes.
@@ -76,7 +77,7 @@ type DecisionLog = SortedMap<Transaction, Decisions>;
 pub struct Agreement(DecisionLog);
 
 impl<P: Probe> Watch<P> for Agreement {
-    fn judge(&mut self, view: &View, observations: &[Observation]) -> MonitorOutput {
+    fn evaluate(&mut self, view: &View, observations: &[Observation]) -> MonitorOutput {
         for observation in observations {
             let decisions = self.0.entry(observation.transaction).or_default();
             if decisions.record(observation)
@@ -111,7 +112,7 @@ fn disagreement(view: &View, observation: &Observation, committed: NodeId, abort
 pub struct AllVotedYes(SortedMap<Transaction, Nodes>);
 
 impl<P: Probe> Watch<P> for AllVotedYes {
-    fn judge(&mut self, view: &View, observations: &[Observation]) -> MonitorOutput {
+    fn evaluate(&mut self, view: &View, observations: &[Observation]) -> MonitorOutput {
         for Observation { node, transaction, kind } in observations {
             match kind {
                 Observed::Voted { yes: true } => self.0.entry(*transaction).or_default().add(*node),
@@ -144,8 +145,8 @@ pub struct AbortHasAReason {
 }
 
 impl<P: Probe> Watch<P> for AbortHasAReason {
-    fn judge(&mut self, view: &View, observations: &[Observation]) -> MonitorOutput {
-        self.fault |= matches!(view.step.kind, StepKind::Strike(_) | StepKind::Lose(..));
+    fn evaluate(&mut self, view: &View, observations: &[Observation]) -> MonitorOutput {
+        self.fault |= matches!(view.step.kind, StepKind::Inject(_) | StepKind::Lose(..));
         if self.fault {
             return MonitorOutput::Unchanged;
         }
@@ -178,7 +179,7 @@ impl<P: Probe> Watch<P> for AbortHasAReason {
 pub struct Irrevocable(DecisionLog);
 
 impl<P: Probe> Watch<P> for Irrevocable {
-    fn judge(&mut self, view: &View, observations: &[Observation]) -> MonitorOutput {
+    fn evaluate(&mut self, view: &View, observations: &[Observation]) -> MonitorOutput {
         for observation in observations {
             let Observation { node, transaction, kind } = *observation;
             let here = display_name(view, node);
@@ -208,7 +209,7 @@ pub struct Locks {
 }
 
 impl<P: Probe> Watch<P> for Locks {
-    fn judge(&mut self, view: &View, _observations: &[Observation]) -> MonitorOutput {
+    fn evaluate(&mut self, view: &View, _observations: &[Observation]) -> MonitorOutput {
         let node = view.step.node;
         if !view.step.kind.is_event() {
             return MonitorOutput::Unchanged;
@@ -249,7 +250,7 @@ fn lock_violation(view: &View, database: &Database, transaction: Transaction, no
 pub struct Forgetting(DecisionLog);
 
 impl<P: Probe> Watch<P> for Forgetting {
-    fn judge(&mut self, view: &View, observations: &[Observation]) -> MonitorOutput {
+    fn evaluate(&mut self, view: &View, observations: &[Observation]) -> MonitorOutput {
         for observation in observations {
             self.0.entry(observation.transaction).or_default().record(observation);
         }
@@ -281,7 +282,7 @@ pub struct NobodyInDoubt {
 }
 
 impl<P: Probe> Watch<P> for NobodyInDoubt {
-    fn judge(&mut self, view: &View, _observations: &[Observation]) -> MonitorOutput {
+    fn evaluate(&mut self, view: &View, _observations: &[Observation]) -> MonitorOutput {
         let node = view.step.node;
         let first = !std::mem::replace(&mut self.begun, true);
         if P::site(view, node).is_none() || !view.step.kind.is_event() {
@@ -320,7 +321,7 @@ impl<P: Probe> Watch<P> for NobodyInDoubt {
 pub struct Answered(Unanswered);
 
 impl<P: Probe> Watch<P> for Answered {
-    fn judge(&mut self, view: &View, _observations: &[Observation]) -> MonitorOutput {
+    fn evaluate(&mut self, view: &View, _observations: &[Observation]) -> MonitorOutput {
         let asked = view.step.kind.is_event().then(|| P::unanswered(view, view.step.node)).flatten();
         let Some(waiting) = asked else { return MonitorOutput::Unchanged };
         self.0.evaluate(view, waiting, |transaction| {
@@ -334,7 +335,7 @@ impl<P: Probe> Watch<P> for Answered {
 pub struct Conserved(Outstanding<i64>);
 
 impl<P: Probe> Watch<P> for Conserved {
-    fn judge(&mut self, view: &View, _observations: &[Observation]) -> MonitorOutput {
+    fn evaluate(&mut self, view: &View, _observations: &[Observation]) -> MonitorOutput {
         if self.0.has_begun() && !view.step.kind.is_event() {
             return MonitorOutput::Unchanged;
         }

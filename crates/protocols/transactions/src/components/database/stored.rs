@@ -132,7 +132,7 @@ impl Durable for Stored {
     }
 
     /// `lose` takes a transaction's number and drops its `prepared` record.
-    fn intervene(&mut self, key: &str, arguments: &[u32]) -> bool {
+    fn on_custom_fault(&mut self, key: &str, arguments: &[u32]) -> bool {
         match (key, arguments) {
             ("lose", [transaction]) => self.lose_prepared(Transaction(*transaction)),
             _ => false,

@@ -150,7 +150,7 @@ fn a_lost_prepared_record_takes_locks_and_redo_with_it() {
     let mut stored = Stored::default();
     database.write(&stored, &SCHEMA, T1, &take(0, 1));
     stored.read(&database.prepare(T1, T1).expect("t1 is open"));
-    assert!(stored.intervene("lose", &[1]));
-    assert!(!stored.intervene("lose", &[1]), "there is nothing more to lose");
+    assert!(stored.on_custom_fault("lose", &[1]));
+    assert!(!stored.on_custom_fault("lose", &[1]), "there is nothing more to lose");
     assert_eq!(Database::recovered(&stored), Database::default());
 }

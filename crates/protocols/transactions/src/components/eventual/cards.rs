@@ -11,26 +11,25 @@ pub struct ServiceData<'a> {
     pub business: Business,
     pub number: u8,
     /// The service's rows.
-    #[doc(alias = "rows")]
-    pub books: &'a ServiceRows,
+    pub rows: &'a ServiceRows,
 }
 
 impl ServiceData<'_> {
     /// What is available in all rows together.
     pub fn available(&self) -> i64 {
         let initially = self.business.schema(self.number).initially;
-        let change: i64 = self.books.touched().map(|(_, levels)| levels.available - initially).sum();
+        let change: i64 = self.rows.touched().map(|(_, levels)| levels.available - initially).sum();
         self.business.initial_total(self.number) + change
     }
 
     /// What is frozen or pending in all rows together.
     pub fn reserved(&self) -> i64 {
-        self.books.touched().map(|(_, levels)| levels.frozen + levels.pending).sum()
+        self.rows.touched().map(|(_, levels)| levels.frozen + levels.pending).sum()
     }
 
     /// What the last local transaction did to the total: "stock 20 → 19".
     pub fn last_change(&self) -> Text {
-        let written = self.books.last().and_then(|posting| posting.written);
+        let written = self.rows.last().and_then(|posting| posting.written);
         let change = written.map_or(0, |written| written.after.available - written.before.available);
         let now = self.available();
         Business::transition(self.number, now - change, now)
@@ -38,7 +37,7 @@ impl ServiceData<'_> {
 
     /// A band for the last local transaction, which the protocol calls `name`.
     pub fn band(&self, kind: BandKind, name: Text) -> Option<Band> {
-        let transaction = self.books.last()?.transaction;
+        let transaction = self.rows.last()?.transaction;
         self.business.band(kind, Some(transaction), joined(&name, &self.last_change()), name)
     }
 
@@ -46,7 +45,7 @@ impl ServiceData<'_> {
     pub fn card(&self, band: Option<Band>) -> Card {
         let total = literal(Business::amount(self.number, self.available()));
         let card = Card::new(Icon::Database).field(Business::column(self.number).clone(), total).band(band);
-        let Some(anomaly) = self.books.anomaly() else { return card };
+        let Some(anomaly) = self.rows.anomaly() else { return card };
         let alert = match anomaly {
             Anomaly::Repeated(Operation::Action) if Business::is_money(self.number) => {
                 Text::new("Charged twice", "重复扣款")
@@ -75,7 +74,7 @@ impl ServiceData<'_> {
     /// The barrier's TCC rows for the order of the last local transaction: "try, cancel".
     pub fn barrier_rows(&self, barrier: &Barrier) -> Option<Text> {
         use Operation::{Cancel, Confirm, Try};
-        let transaction = self.books.last()?.transaction;
+        let transaction = self.rows.last()?.transaction;
         let present = [Try, Confirm, Cancel].into_iter();
         let words: Vec<&str> = present
             .filter(|operation| barrier.reason(transaction, *operation).is_some())

@@ -56,14 +56,13 @@ pub struct Verdict {
     /// Whether the business runs.
     pub runs: bool,
     /// The response.
-    #[doc(alias = "response")]
-    pub answer: Response,
+    pub response: Response,
 }
 
 /// The decision table, by existing row and incoming operation.
 pub fn decide(row: Option<Status>, operation: Operation) -> Verdict {
-    let stays = |answer| Verdict { row, queues_delete: false, runs: false, answer };
-    let runs = |after, answer| Verdict { row: Some(after), queues_delete: false, runs: true, answer };
+    let stays = |response| Verdict { row, queues_delete: false, runs: false, response };
+    let runs = |after, response| Verdict { row: Some(after), queues_delete: false, runs: true, response };
     match (row, operation) {
         (None, Operation::Try) => runs(Status::Tried, Response::Ok),
         (Some(_), Operation::Try) => Verdict { queues_delete: true, ..stays(Response::DuplicateKey) },
@@ -117,7 +116,7 @@ mod tests {
             let delete = if verdict.queues_delete { " (then async DELETE)" } else { "" };
             assert_eq!(format!("{}{delete}", verdict.row.map_or("none", Status::word)), after, "{there}, {arrives}");
             assert_eq!(verdict.runs, runs == "yes", "{there}, {arrives}");
-            let said = match verdict.answer {
+            let said = match verdict.response {
                 Response::Ok => "ok",
                 Response::BusinessResult => "business result",
                 Response::True => "true",

@@ -72,7 +72,7 @@ fn sum(account: Account, sites: &[Site], elsewhere: Vec<InTransit>, open: bool) 
         name: Text::new("Total value (¥)", "总价值（元）"),
         expected,
         now: parts.iter().map(|part| part.amount).sum(),
-        under_way: open,
+        in_progress: open,
         parts,
     })
 }

@@ -28,8 +28,7 @@ use monitors::*;
 /// The monitors' view of a protocol, after one step.
 pub trait Probe: 'static {
     /// A node's durable rows, if it has any. The first two such nodes are Stock and Payments.
-    #[doc(alias = "rows")]
-    fn books<'a>(view: &View<'a>, node: NodeId) -> Option<&'a ServiceRows>;
+    fn rows<'a>(view: &View<'a>, node: NodeId) -> Option<&'a ServiceRows>;
     /// For a running client, its first order without a result, if any. `None` for other nodes.
     fn unanswered(view: &View, node: NodeId) -> Option<Option<Transaction>>;
 }
@@ -45,7 +44,7 @@ pub(crate) fn display_name<P: Probe>(view: &View, node: NodeId) -> Text {
 }
 
 fn service_number<P: Probe>(view: &View, node: NodeId) -> u8 {
-    view.nodes().filter(|other| *other <= node && P::books(view, *other).is_some()).count() as u8
+    view.nodes().filter(|other| *other <= node && P::rows(view, *other).is_some()).count() as u8
 }
 
 /// A value in the service's unit: "19", "¥30".

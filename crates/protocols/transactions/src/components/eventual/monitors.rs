@@ -23,7 +23,7 @@ impl Reader {
     /// The local transactions that became durable in this event.
     pub fn changes<P: Probe>(&mut self, view: &View) -> Vec<Posting> {
         let node = view.step.node;
-        let Some(rows) = view.step.kind.is_event().then(|| P::books(view, node)).flatten() else { return Vec::new() };
+        let Some(rows) = view.step.kind.is_event().then(|| P::rows(view, node)).flatten() else { return Vec::new() };
         let seen = self.0.insert(node, rows.posted()).unwrap_or(0);
         rows.posted_since(seen).collect()
     }
@@ -63,7 +63,7 @@ impl NetEffect {
 
 /// The nodes that keep service rows.
 fn services<'a, P: Probe>(view: &'a View) -> impl Iterator<Item = NodeId> + use<'a, P> {
-    view.nodes().filter(|node| P::books(view, *node).is_some())
+    view.nodes().filter(|node| P::rows(view, *node).is_some())
 }
 
 /// An order's net effect at each service that it touched.
@@ -362,7 +362,7 @@ impl<P: Probe> Watch<P> for Conserved {
         if self.0.has_begun() && postings.is_empty() {
             return MonitorOutput::Unchanged;
         }
-        let mut sites = view.nodes().filter_map(|node| P::books(view, node));
+        let mut sites = view.nodes().filter_map(|node| P::rows(view, node));
         let both = sites.next().zip(sites.next());
         let imbalance_yuan = both.map(|(stock, payments)| imbalance_yuan(stock, payments));
         self.0.evaluate(imbalance_yuan.filter(|yuan| *yuan != 0), |imbalance_yuan| {

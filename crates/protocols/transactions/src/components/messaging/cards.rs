@@ -18,12 +18,12 @@ const ACK_KINDS: [&str; 2] = ["consumed", "executed"];
 
 /// The card of the sender's database. `unsent` is an order with a pending message, and `has_refused` is whether
 /// any order was refused.
-pub fn sender_card(business: Business, books: &ServiceRows, unsent: Option<Transaction>, has_refused: bool) -> Card {
-    let service = ServiceData { business, number: SENDER, books };
+pub fn sender_card(business: Business, rows: &ServiceRows, unsent: Option<Transaction>, has_refused: bool) -> Card {
+    let service = ServiceData { business, number: SENDER, rows };
     let band = if unsent.is_some() {
         let label = Text::new("committed, message pending", "已提交，消息待处理");
         business.band(BandKind::Held, unsent, label, Text::new("pending", "待处理"))
-    } else if has_refused && (!business.is_sandbox() || books.last().is_none()) {
+    } else if has_refused && (!business.is_sandbox() || rows.last().is_none()) {
         let label = Text::new("aborted: out of stock", "已回滚：库存不足");
         Some(Band::new(BandKind::Value, label, applied(Outcome::Abort)))
     } else {
@@ -35,15 +35,14 @@ pub fn sender_card(business: Business, books: &ServiceRows, unsent: Option<Trans
 /// The sender's committed state, against which the receiver is checked.
 pub struct Committed<'a> {
     /// The service's rows.
-    #[doc(alias = "rows")]
-    pub books: &'a ServiceRows,
+    pub rows: &'a ServiceRows,
     pub orders: &'a Ranges,
     /// Whether some node or disk still has an order's message.
     pub in_hands: &'a dyn Fn(Transaction) -> bool,
 }
 
 pub fn receiver_card(business: Business, disk: &Tables<Inbox>, sender: &Committed, world: &World) -> Card {
-    let service = ServiceData { business, number: RECEIVER, books: &disk.books };
+    let service = ServiceData { business, number: RECEIVER, rows: &disk.rows };
     let seen = listed(&mut disk.table.rows().filter(|(_, is_rejected)| !is_rejected).map(|(order, _)| order));
     let card = service.card(service.band(BandKind::Value, Text::new("charged", "已收款")));
     let mut card = card.optional(Text::new("dedup table", "去重表"), seen);
@@ -63,7 +62,7 @@ pub fn receiver_card(business: Business, disk: &Tables<Inbox>, sender: &Committe
         card = flagged(card, Text::new("Message lost", "消息丢失"), detail);
     }
     let balance = service.available();
-    let expected = -sender.books.net_change() * PRICE_YUAN;
+    let expected = -sender.rows.net_change() * PRICE_YUAN;
     if let Some(field) = card.fields.first_mut().filter(|_| card.alert.is_some() && balance != expected) {
         field.value = FieldValue::Wrong(literal(format_args!("¥{balance} ≠ ¥{expected}")));
     }

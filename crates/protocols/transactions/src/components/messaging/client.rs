@@ -103,7 +103,7 @@ impl<M: Carries<Message>> Role for Client<M> {
         self.place(timer.0, turn);
     }
 
-    fn intervene(&mut self, key: &str, _arguments: &[u32], turn: &mut Turn<Self>) -> bool {
+    fn on_custom_fault(&mut self, key: &str, _arguments: &[u32], turn: &mut Turn<Self>) -> bool {
         let is_accepted = self.orders.request(key, turn);
         if is_accepted {
             self.place_orders(turn);
@@ -111,7 +111,7 @@ impl<M: Carries<Message>> Role for Client<M> {
         is_accepted
     }
 
-    fn face(&self, _disk: &Diskless) -> NodeStatus {
+    fn status(&self, _disk: &Diskless) -> NodeStatus {
         self.orders.status()
     }
 }

@@ -74,7 +74,7 @@ impl Durable for Inbox {
     }
 
     /// `clean` clears the dedup table. Returns whether it had any rows.
-    fn intervene(&mut self, key: &str, _arguments: &[u32]) -> bool {
+    fn on_custom_fault(&mut self, key: &str, _arguments: &[u32]) -> bool {
         key == "clean" && std::mem::take(&mut self.seen) != Ranges::default()
     }
 }
@@ -249,16 +249,16 @@ impl<M: Carries<Message> + Carries<broker::message::Message<Event>>> Role for Re
         match *timer {}
     }
 
-    fn intervene(&mut self, key: &str, arguments: &[u32], _turn: &mut Turn<Self>) -> bool {
-        self.volatile.intervene(key, arguments)
+    fn on_custom_fault(&mut self, key: &str, arguments: &[u32], _turn: &mut Turn<Self>) -> bool {
+        self.volatile.on_custom_fault(key, arguments)
     }
 
-    fn face(&self, disk: &Tables<Inbox>) -> NodeStatus {
+    fn status(&self, disk: &Tables<Inbox>) -> NodeStatus {
         let writing = self.volatile.is_ahead_of(disk);
         match (writing, disk.table.rows().next()) {
-            (true, _) => NodeStatus { word: Text::new("working", "执行中"), mood: StatusKind::Busy },
-            (false, None) => NodeStatus { word: Text::new("idle", "空闲"), mood: StatusKind::Idle },
-            (false, Some(_)) => NodeStatus { word: Text::new("done", "已执行"), mood: StatusKind::Idle },
+            (true, _) => NodeStatus { word: Text::new("working", "执行中"), kind: StatusKind::Busy },
+            (false, None) => NodeStatus { word: Text::new("idle", "空闲"), kind: StatusKind::Idle },
+            (false, Some(_)) => NodeStatus { word: Text::new("done", "已执行"), kind: StatusKind::Idle },
         }
     }
 }

@@ -107,7 +107,7 @@ pub(crate) fn display_name<P: Probe>(view: &View, service: Service) -> Text {
         Service::Sender => Text::new("Stock", "库存服务"),
         Service::Receiver => Text::new("Payments", "支付服务"),
     };
-    let mut services = view.nodes().filter(|node| P::books(view, *node).is_some());
+    let mut services = view.nodes().filter(|node| P::rows(view, *node).is_some());
     match services.nth(usize::from(service == Service::Receiver)) {
         Some(node) => view.name_or(node, usual),
         None => usual,

@@ -8,7 +8,7 @@ use faultline_sim::trace::MessageIndex;
 
 /// Whether a disk may have changed in this step.
 fn may_have_changed_a_disk(view: &View) -> bool {
-    matches!(view.step.kind, StepKind::Durable(_) | StepKind::Start | StepKind::Strike(_))
+    matches!(view.step.kind, StepKind::Durable(_) | StepKind::Start | StepKind::Inject(_))
 }
 
 pub fn committed_first<P: Probe>() -> Box<dyn Monitor> {
@@ -102,7 +102,7 @@ fn subject_of(view: &View) -> Option<Subject> {
 
 /// Whether the event may have destroyed volatile or durable state.
 fn may_lose_state(view: &View) -> bool {
-    matches!(view.step.kind, StepKind::Strike(_) | StepKind::Start | StepKind::Disconnected(_))
+    matches!(view.step.kind, StepKind::Inject(_) | StepKind::Start | StepKind::Disconnected(_))
 }
 
 pub fn in_hands<P: Probe>() -> Box<dyn Monitor> {

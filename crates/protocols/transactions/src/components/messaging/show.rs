@@ -55,8 +55,8 @@ impl<'a, T> ServiceNode<'a, T> {
         Site {
             node: self.node,
             schema: business.schema(number),
-            working: self.working.map(|tables| &tables.books),
-            stored: &self.stored.books,
+            working: self.working.map(|tables| &tables.rows),
+            stored: &self.stored.rows,
             journals: Vec::new(),
         }
     }
@@ -73,7 +73,7 @@ pub fn ledger<S, R>(
     let payments = &receiver.stored;
     let unapplied = stock.done.difference(&payments.done).map(Transaction).next();
     let is_in_flight = unapplied.is_some_and(in_hands);
-    let missing_yuan = -(stock.books.net_change() * PRICE_YUAN + payments.books.net_change());
+    let missing_yuan = -(stock.rows.net_change() * PRICE_YUAN + payments.rows.net_change());
     let in_transit = InTransit {
         name: Text::new("in flight", "在途资金"),
         yuan: if is_in_flight { missing_yuan.max(0) } else { 0 },
@@ -91,7 +91,7 @@ pub fn inbox(node: NodeId, inbox: &Inbox) -> Mailbox {
         } else {
             Text::new("processed", "已处理")
         },
-        mood: if is_rejected { StatusKind::Decided(Outcome::Abort) } else { StatusKind::Decided(Outcome::Commit) },
+        kind: if is_rejected { StatusKind::Decided(Outcome::Abort) } else { StatusKind::Decided(Outcome::Commit) },
     });
     Mailbox { node, name: Text::new("Dedup table", "去重表"), letters: letters.collect() }
 }

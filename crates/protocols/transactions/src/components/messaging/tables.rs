@@ -24,8 +24,7 @@ pub enum Record<R: Named> {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Tables<T> {
     /// The service's rows.
-    #[doc(alias = "rows")]
-    pub books: ServiceRows,
+    pub rows: ServiceRows,
     /// The orders that this service has applied, as a unique key.
     pub done: Ranges,
     pub table: T,
@@ -59,7 +58,7 @@ impl<T: Durable> Durable for Tables<T> {
         self.applied.0 += 1;
         match record {
             Record::Local { posting, row } => {
-                self.books.read(posting);
+                self.rows.read(posting);
                 self.done.insert(posting.transaction.0);
                 for row in row.iter() {
                     self.table.apply(row);
@@ -69,8 +68,8 @@ impl<T: Durable> Durable for Tables<T> {
         }
     }
 
-    fn intervene(&mut self, key: &str, arguments: &[u32]) -> bool {
-        self.table.intervene(key, arguments)
+    fn on_custom_fault(&mut self, key: &str, arguments: &[u32]) -> bool {
+        self.table.on_custom_fault(key, arguments)
     }
 }
 
@@ -114,7 +113,7 @@ impl<T: Durable> VolatileState<T> {
 
     /// Whether the business rows allow this service to apply the order.
     pub fn allows(&self, operation: Operation, order: Order) -> bool {
-        self.tables.books.allow(&self.schema, operation, self.change(order))
+        self.tables.rows.allow(&self.schema, operation, self.change(order))
     }
 
     /// The record of the local transaction that applies an order. It commits when it is durable.
@@ -125,13 +124,13 @@ impl<T: Durable> VolatileState<T> {
         order: Order,
         row: Option<T::Record>,
     ) -> Record<T::Record> {
-        let posting = self.tables.books.posting(&self.schema, transaction, operation, self.change(order));
+        let posting = self.tables.rows.posting(&self.schema, transaction, operation, self.change(order));
         Record::Local { posting, row }
     }
 
     /// Applies a custom fault to the durable message table.
-    pub fn intervene(&mut self, key: &str, arguments: &[u32]) -> bool {
-        self.tables.intervene(key, arguments)
+    pub fn on_custom_fault(&mut self, key: &str, arguments: &[u32]) -> bool {
+        self.tables.on_custom_fault(key, arguments)
     }
 
     /// Runs one local transaction: visible locally at once, and durable before any response.
@@ -162,7 +161,7 @@ mod tests {
         for number in 1..=2 {
             volatile.read(&volatile.local(Transaction(number), Operation::Action, ORDER, None));
         }
-        assert_eq!(volatile.tables().books.net_change(), 120, "the second write reads the first");
+        assert_eq!(volatile.tables().rows.net_change(), 120, "the second write reads the first");
         assert!(volatile.tables().has(Transaction(2)));
         assert!(volatile.is_ahead_of(&disk) && !volatile.is_ahead_of(volatile.tables()));
         assert!(!VolatileState::recovered(&model, RECEIVER, &disk).tables().has(Transaction(1)));

@@ -37,7 +37,7 @@ pub fn narrate(context: &EventContext) -> Option<Text> {
             }
         }
         StepKind::Fire(timer) => event.fire(*context.trace.local(timer).payload.get()?),
-        StepKind::Strike(_) => event.fault(),
+        StepKind::Inject(_) => event.fault(),
         _ => None,
     }
 }
@@ -121,7 +121,7 @@ impl Event<'_> {
         let here = &self.here;
         let transaction = Transaction::of(&timer);
         Some(match timer {
-            Timer::Answer(_) => say!(
+            Timer::ResponseTimeout(_) => say!(
                 "The client times out waiting for order {transaction:#} and retries with the same ID",
                 "客户端等待订单 {transaction:#} 超时，用同一个 ID 重试"
             ),

@@ -37,7 +37,7 @@ pub fn narrate(context: &EventContext) -> Option<Text> {
             }
         }
         StepKind::Fire(timer) => event.fire(*context.trace.local(timer).payload.get()?),
-        StepKind::Strike(_) => event.fault(),
+        StepKind::Inject(_) => event.fault(),
         _ => None,
     }
 }

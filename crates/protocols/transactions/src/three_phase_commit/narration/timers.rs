@@ -30,7 +30,7 @@ impl Event<'_> {
                 let Some(Phase::Decided { missing, .. }) = self.phase_after(transaction) else { return None };
                 shared::decision_resent(&self.context.names(missing))
             }
-            TimerKind::Patience => match (before?, after) {
+            TimerKind::Timeout => match (before?, after) {
                 (LocalState::PreCommitted, Some(LocalState::Decided(_))) => say!(
                     "{here} times out in PRECOMMIT and commits order {transaction:#} unilaterally",
                     "{here:#}在 PRECOMMIT 状态超时，按规则自行提交订单 {transaction:#}"

@@ -94,24 +94,26 @@ impl Narrator<'_> {
                     )
                 }
             }
-            Database::Standing { transaction, outcome, .. } => match (outcome, self.context.sends("end-unknown")) {
-                (Some(Outcome::Commit), _) => say!(
-                    "{here} answers commit: the database shows that order {transaction:#} has committed",
-                    "数据库显示订单 {transaction:#} 已提交，{here:#}返回 commit",
-                ),
-                (Some(Outcome::Abort), _) => say!(
-                    "{here} answers rollback: the database shows that order {transaction:#} will never commit",
-                    "数据库显示订单 {transaction:#} 不会提交，{here:#}返回 rollback",
-                ),
-                (None, true) => say!(
-                    "{here} finds no row and returns UNKNOWN, so the broker will check back again",
-                    "查不到记录，{here:#}返回 UNKNOWN，等待下次回查",
-                ),
-                (None, false) => say!(
-                    "{here} finds no row and answers rollback, but order {transaction:#} can still commit",
-                    "{here:#}查不到记录就返回 rollback，而订单 {transaction:#} 仍可能提交",
-                ),
-            },
+            Database::TransactionStatus { transaction, outcome, .. } => {
+                match (outcome, self.context.sends("end-unknown")) {
+                    (Some(Outcome::Commit), _) => say!(
+                        "{here} answers commit: the database shows that order {transaction:#} has committed",
+                        "数据库显示订单 {transaction:#} 已提交，{here:#}返回 commit",
+                    ),
+                    (Some(Outcome::Abort), _) => say!(
+                        "{here} answers rollback: the database shows that order {transaction:#} will never commit",
+                        "数据库显示订单 {transaction:#} 不会提交，{here:#}返回 rollback",
+                    ),
+                    (None, true) => say!(
+                        "{here} finds no row and returns UNKNOWN, so the broker will check back again",
+                        "查不到记录，{here:#}返回 UNKNOWN，等待下次回查",
+                    ),
+                    (None, false) => say!(
+                        "{here} finds no row and answers rollback, but order {transaction:#} can still commit",
+                        "{here:#}查不到记录就返回 rollback，而订单 {transaction:#} 仍可能提交",
+                    ),
+                }
+            }
         })
     }
 

@@ -21,7 +21,7 @@ pub(super) fn narrate(context: &EventContext) -> Option<Text> {
         StepKind::Deliver(message) => {
             event.deliver(&context.display_name(context.trace.message(message).name.from), context.delivered()?)
         }
-        StepKind::Strike(_) => shared::fault_at_receiver::<Message>(context).or_else(|| event.fault()),
+        StepKind::Inject(_) => shared::fault_at_receiver::<Message>(context).or_else(|| event.fault()),
         _ => {
             if let Some(record) = context.durable() {
                 Some(event.durable_at_store(record))

@@ -78,10 +78,10 @@ impl Event<'_> {
                         "{from} reports that it made the opposite decision on order {transaction:#}; the coordinator cannot undo that decision",
                         "{from:#}报告已对订单 {transaction:#} 作出相反的决定，协调者无法撤销"
                     ),
-                    (Some(Stage::Announcing { .. }), Some(Stage::Announcing { unacknowledged, .. })) => {
+                    (Some(Stage::SecondPhase { .. }), Some(Stage::SecondPhase { unacknowledged, .. })) => {
                         shared::ack_received(from, &self.context.names(unacknowledged))
                     }
-                    (Some(Stage::Announcing { .. }), None) => shared::last_ack_received(transaction),
+                    (Some(Stage::SecondPhase { .. }), None) => shared::last_ack_received(transaction),
                     _ => say!("The ack from {from} is no longer needed", "协调者收到{from:#}的 ack，但已无需处理"),
                 }
             }

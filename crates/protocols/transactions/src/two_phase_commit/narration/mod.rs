@@ -31,7 +31,7 @@ pub fn narrate(context: &EventContext) -> Option<Text> {
             }
         }
         StepKind::Fire(timer) => event.fire(*context.trace.local(timer).payload.get()?),
-        StepKind::Strike(_) => event.fault(),
+        StepKind::Inject(_) => event.fault(),
         _ => None,
     }
 }
@@ -154,7 +154,7 @@ impl Event<'_> {
                 "投票超时：未投票的视为反对，协调者回滚订单 {transaction:#}"
             ),
             Timer::Retry(_) => match self.context.runs::<Coordinator>()?.0.stage(transaction) {
-                Some(Stage::Announcing { outcome: Outcome::Abort, unacknowledged })
+                Some(Stage::SecondPhase { outcome: Outcome::Abort, unacknowledged })
                     if self.was_committing(transaction) =>
                 {
                     let left = self.context.names(unacknowledged);
@@ -163,7 +163,7 @@ impl Event<'_> {
                         "协调者没有收到{left:#}的 ack，在提交点之后错误地改发 abort"
                     )
                 }
-                Some(Stage::Announcing { unacknowledged, .. }) => {
+                Some(Stage::SecondPhase { unacknowledged, .. }) => {
                     shared::decision_resent(&self.context.names(unacknowledged))
                 }
                 _ => return None,
@@ -190,7 +190,7 @@ impl Event<'_> {
                 "Order {transaction:#} hits the lock wait timeout at {here}, which votes no",
                 "订单 {transaction:#} 在{here:#}等锁超时，{here:#}投反对票"
             ),
-            Timer::Answer(_) => shared::client_timed_out(transaction),
+            Timer::ResponseTimeout(_) => shared::client_timed_out(transaction),
         })
     }
 
@@ -225,7 +225,7 @@ impl Event<'_> {
 
     fn was_committing(&self, transaction: Transaction) -> bool {
         let stage = self.context.ran::<Coordinator>().and_then(|(role, _)| role.stage(transaction));
-        matches!(stage, Some(Stage::Announcing { outcome: Outcome::Commit, .. }))
+        matches!(stage, Some(Stage::SecondPhase { outcome: Outcome::Commit, .. }))
     }
 
     /// Narrates the faults that have a specific meaning in 2PC.

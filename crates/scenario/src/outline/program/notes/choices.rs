@@ -13,7 +13,7 @@ impl Source<'_> {
     pub fn choices(self) -> Vec<(EventIndex, NodeId, Pick)> {
         let trace = &self.run.trace;
         let mut all = Vec::new();
-        for (fault, steps) in self.run.scenario.faults.iter().zip(&trace.struck) {
+        for (fault, steps) in self.run.scenario.faults.iter().zip(&trace.injected) {
             let (Fault::Choose { node, pick }, Some(step)) = (fault, steps.first()) else { continue };
             let chosen = trace.event_of(*step);
             let is_start = |event: &EventIndex| {

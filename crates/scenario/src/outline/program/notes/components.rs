@@ -28,8 +28,8 @@ impl Step<'_> {
     /// The Redis that an event promotes.
     fn promoted(self, event: EventIndex) -> Option<NodeId> {
         let source = self.source;
-        let StepKind::Strike(index) = source.kind(event) else { return None };
-        let Fault::Intervention { node, key: "failover", .. } = source.run.scenario.faults.get(usize::from(index))?
+        let StepKind::Inject(index) = source.kind(event) else { return None };
+        let Fault::CustomFault { node, key: "failover", .. } = source.run.scenario.faults.get(usize::from(index))?
         else {
             return None;
         };

@@ -221,13 +221,13 @@ impl<M: Carries<Message>> Server<M> {
         let Some(follower) = leading.followers.get_mut(&from) else { return };
         follower.heard = turn.now();
         match said {
-            PeerMessage::Promised { epoch, standing } if *epoch == leads_in => {
-                if phase == Phase::Discovery && standing.is_some_and(|standing| standing > own) {
+            PeerMessage::Promised { epoch, recency } if *epoch == leads_in => {
+                if phase == Phase::Discovery && recency.is_some_and(|recency| recency > own) {
                     // A follower has a newer history, so step down.
                     return self.look_for_leader(turn);
                 }
                 follower.stage = Stage::Promised;
-                follower.counts |= standing.is_some();
+                follower.counts |= recency.is_some();
                 match phase {
                     Phase::Gathering | Phase::Discovery => self.advance(turn),
                     Phase::Synchronisation | Phase::Broadcast => self.load(from, turn),
@@ -271,7 +271,7 @@ impl<M: Carries<Message>> Server<M> {
                     turn.write(Record::Promise { epoch: *epoch });
                     turn.fsync();
                 }
-                self.say(leader, PeerMessage::Promised { epoch: *epoch, standing: recency }, turn);
+                self.say(leader, PeerMessage::Promised { epoch: *epoch, recency }, turn);
             }
             PeerMessage::NewLeader { epoch, tree, proposals } => {
                 self.tree = tree.clone();

@@ -18,7 +18,7 @@ impl<M: Carries<Message>> Server<M> {
             turn.cancel(timer);
         }
         self.round += 1;
-        let own = Vote { standing: self.election_rank(), leader: turn.me() };
+        let own = Vote { recency: self.election_rank(), leader: turn.me() };
         self.state = ServerState::Looking(Looking::begin(self.round, own));
         self.announce(turn);
     }
@@ -65,7 +65,7 @@ impl<M: Carries<Message>> Server<M> {
 
     /// Handles a vote from another looking server.
     fn on_looking_vote(&mut self, from: NodeId, round: u32, vote: Vote, turn: &mut Turn<Self>) {
-        let own = Vote { standing: self.election_rank(), leader: turn.me() };
+        let own = Vote { recency: self.election_rank(), leader: turn.me() };
         let ServerState::Looking(looking) = &mut self.state else { return };
         if round < looking.round {
             // The sender missed the start of this round.

@@ -69,11 +69,11 @@ impl User {
 
     /// The answers, without their numbers.
     fn responses(&self) -> Vec<Result<Response, Error>> {
-        let answer = |(_, events): &(LocalTime, ClientEvent)| match events {
-            ClientEvent::Answer { answer, .. } => Some(answer.clone()),
+        let response = |(_, events): &(LocalTime, ClientEvent)| match events {
+            ClientEvent::Response { response, .. } => Some(response.clone()),
             _ => None,
         };
-        self.events.iter().filter_map(answer).collect()
+        self.events.iter().filter_map(response).collect()
     }
 
     fn heard_at(&self, wanted: &ClientEvent) -> Option<u64> {
@@ -110,8 +110,8 @@ impl Role for User {
         let events = self.client.disconnected(peer, turn);
         self.hear(events, turn);
     }
-    fn face(&self, _disk: &Diskless) -> NodeStatus {
-        NodeStatus { word: Text::same("user"), mood: StatusKind::Idle }
+    fn status(&self, _disk: &Diskless) -> NodeStatus {
+        NodeStatus { word: Text::same("user"), kind: StatusKind::Idle }
     }
 }
 
@@ -201,16 +201,16 @@ fn watch_event_precedes_reads_of_the_change() {
     let cluster = Cluster::after(Span::seconds(3), 3, &[watches, creates], &[]);
     let events: Vec<&ClientEvent> = cluster.user(0).events.iter().map(|(_, events)| events).collect();
     let event = ClientEvent::Event(Event { kind: EventKind::Created, path: word("/a") });
-    assert!(matches!(events[1], ClientEvent::Answer { answer: Err(Error::NoNode), .. }));
+    assert!(matches!(events[1], ClientEvent::Response { response: Err(Error::NoNode), .. }));
     assert_eq!(*events[2], event);
-    assert!(matches!(events[3], ClientEvent::Answer { answer: Ok(Response::Stat(_)), .. }));
+    assert!(matches!(events[3], ClientEvent::Response { response: Ok(Response::Stat(_)), .. }));
 }
 
 #[test]
 fn an_ephemeral_node_outlives_its_crashed_client_by_the_session_timeout() {
     let holder = vec![(Span::seconds(1), create("/a", EPHEMERAL))];
     let watcher = vec![(Span::seconds(2), exists("/a", true))];
-    let crash = Fault::Crash { node: NodeId(3), place: at(Span::seconds(3)) };
+    let crash = Fault::Crash { node: NodeId(3), injection_point: at(Span::seconds(3)) };
     let cluster = Cluster::after(Span::seconds(20), 3, &[holder, watcher], &[crash]);
     let gone = ClientEvent::Event(Event { kind: EventKind::Deleted, path: word("/a") });
     let after = cluster.user(1).heard_at(&gone).expect("the watcher hears of it");
@@ -221,8 +221,8 @@ fn an_ephemeral_node_outlives_its_crashed_client_by_the_session_timeout() {
 #[test]
 fn leader_crash_preserves_sessions_and_acknowledged_writes() {
     let user = vec![(Span::seconds(1), create("/a", EPHEMERAL)), (Span::seconds(12), create("/b", NODE))];
-    let crash = Fault::Crash { node: NodeId(2), place: at(Span::seconds(3)) };
-    let restart = Fault::Restart { node: NodeId(2), place: at(Span::seconds(8)) };
+    let crash = Fault::Crash { node: NodeId(2), injection_point: at(Span::seconds(3)) };
+    let restart = Fault::Restart { node: NodeId(2), injection_point: at(Span::seconds(8)) };
     let cluster = Cluster::after(Span::seconds(15), 3, &[user], &[crash, restart]);
     assert_eq!(cluster.user(0).responses().iter().map(created).collect::<Vec<_>>(), [Some("/a"), Some("/b")]);
     assert_eq!(cluster.leaders(), [1], "the one that comes back follows");
@@ -264,7 +264,7 @@ fn request_to_the_previous_server_has_no_effect() {
     let mut scripts = scripts;
     scripts[user] = script;
     // The server wakes with the request in its queue; by then the client has moved on to the next server.
-    let pause = Fault::Pause { node, place: at(Span::millis(2_900)), lasting: Span::seconds(5) };
+    let pause = Fault::Pause { node, injection_point: at(Span::millis(2_900)), lasting: Span::seconds(5) };
     let cluster = Cluster::after(Span::seconds(15), 3, &scripts, &[pause]);
     let responses = cluster.user(user).responses();
     assert_eq!(responses.iter().map(created).collect::<Vec<_>>(), [Some("/a"), None]);
@@ -278,7 +278,7 @@ fn request_to_the_previous_server_has_no_effect() {
 #[test]
 fn paused_client_learns_of_expiry_on_reconnect() {
     let holder = vec![(Span::seconds(1), create("/a", EPHEMERAL))];
-    let pause = Fault::Pause { node: NodeId(3), place: at(Span::seconds(2)), lasting: Span::seconds(12) };
+    let pause = Fault::Pause { node: NodeId(3), injection_point: at(Span::seconds(2)), lasting: Span::seconds(12) };
     let cluster = Cluster::after(Span::seconds(20), 3, &[holder], &[pause]);
     let expired = cluster.user(0).heard_at(&ClientEvent::Expired).expect("it is told");
     assert!(expired >= 14_000, "told after {expired} ms");
@@ -301,9 +301,9 @@ fn acknowledged_writes_survive_random_faults() {
                 let at = Instant::START + from;
                 faults.push(Fault::Partition { groups, one_way: random(40 + round, 2) == 0, at, lasting });
             } else {
-                faults.push(Fault::Crash { node, place: at(from) });
+                faults.push(Fault::Crash { node, injection_point: at(from) });
                 let back = from + Span::millis(random(50 + round, 8_000));
-                faults.push(Fault::Restart { node, place: at(back) });
+                faults.push(Fault::Restart { node, injection_point: at(back) });
             }
         }
         let script = |user: u64| -> Vec<(Span, Request)> {
