@@ -19,7 +19,7 @@ const WORKLOADS: [(&str, &str); 5] = [
     ("1/3pc", "crash=1,restart=1,drop=1"),
     ("1/saga", "crash=1,restart=1,drop=1"),
     ("1/2pc?participants=1&until=3s", "crash=1,delay=1,drop=1"),
-    ("1/2pc?participants=1&until=3s", "crash=1,cut=1,drop=1"),
+    ("1/2pc?participants=1&until=3s", "crash=1,partition=1,drop=1"),
 ];
 /// One worker, and each of two.
 const SHARES: [Share; 3] = [Share::WHOLE, Share { number: 0, of: 2 }, Share { number: 1, of: 2 }];

@@ -20,7 +20,7 @@ const WORKLOADS: [(&str, TimerRule, &str, Option<&str>); 4] = [
     ("1/raft", TimerRule::WhenIdle, "", None),
     ("1/paxos", TimerRule::WhenIdle, "crash=1,drop=1", None),
     ("1/2pc", TimerRule::WhenIdle, "crash=1,restart=1,drop=1", None),
-    ("1/cache-beside-database?way=delete-twice&writers=2&cached=off", TimerRule::Any, "", Some("cache-agrees")),
+    ("1/cache-beside-database?strategy=delete-twice&writers=2&cached=off", TimerRule::Any, "", Some("cache-agrees")),
 ];
 const STATES: u32 = 100_000;
 /// Valgrind is some thirty times slower.

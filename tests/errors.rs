@@ -11,9 +11,11 @@ fn message(error: impl Into<Box<dyn Error + Send + Sync>>) -> String {
 
 #[test]
 fn a_bad_link_is_an_error() {
-    let error = Link::read("1/absent", Catalogue(&[])).unwrap_err();
-    let reason = error.what.to_string();
-    assert!(message(error).contains(&reason));
+    let error = Link::read("1/2pc?until=soon", Catalogue(faultline::protocols::CATALOGUE)).unwrap_err();
+    let expected = "“soon” at character 13: invalid time. Use a number with a unit, such as 250us, 12ms or 1.5s.";
+    // Error reporters use the alternate form, which for a `Text` is Chinese.
+    assert_eq!(format!("{error:#}"), expected);
+    assert_eq!(message(error), expected);
 }
 
 #[test]

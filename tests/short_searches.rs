@@ -30,8 +30,8 @@ fn the_default_search_refutes_a_retry_without_an_idempotency_key() {
 
 #[test]
 fn fault_injection_finds_that_only_three_phase_commit_can_disagree_in_a_partition() {
-    assert_fails("explore 1/3pc?participants=2 --property agreement --faults cut=1");
-    assert_passes("explore 1/2pc?participants=2&until=1s --property agreement --faults cut=1");
+    assert_fails("explore 1/3pc?participants=2 --property agreement --faults partition=1");
+    assert_passes("explore 1/2pc?participants=2&until=1s --property agreement --faults partition=1");
 }
 
 #[test]

@@ -119,7 +119,7 @@ pub fn App() -> Html {
             html! { <ComparisonPage app={app.clone()} comparison={*comparison} /> }
         }
         Route::Shop(design) => shop::page(&app, design),
-        Route::History(_) if state.route.sql_query().is_some() => html! { <SqlPage app={app.clone()} /> },
+        Route::Sql(_) => html! { <SqlPage app={app.clone()} /> },
         Route::History(packed) => history::page(&app, packed),
         Route::InvalidLink { .. } => html! { <BadLinkPage app={app.clone()} /> },
     };
@@ -174,7 +174,7 @@ fn title(state: &State) -> String {
         Route::Scenario => state.player.title(),
         Route::Comparison(comparison) => comparison.0.question.clone(),
         Route::Shop(_) => faultline_shop::QUESTION,
-        Route::History(_) if state.route.sql_query().is_some() => CHECK_SQL,
+        Route::Sql(_) => CHECK_SQL,
         Route::History(_) => history::QUESTION,
         Route::Front | Route::InvalidLink { .. } => return name,
     };

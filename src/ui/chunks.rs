@@ -36,6 +36,7 @@
 //!   dropped anything, or if it was already reloaded.
 //! - For the app's worker, it offers a reload, and meanwhile searches on the main thread.
 
+use faultline_link::{Address, Route};
 use faultline_protocol::Protocol;
 use faultline_scenario::catalogue::scenarios_of;
 use faultline_state::address::{CATALOGUE, FRONT};
@@ -82,7 +83,9 @@ pub async fn load_for(fragment: &str) -> bool {
 
 /// Whether a link's ID begins like a protocol's scenarios, but is none of them. `boot.js` knows only the protocols.
 fn is_misspelt(fragment: &str) -> bool {
-    let Some(id) = fragment.strip_prefix(FRONT).and_then(|link| link.split('?').next()) else { return false };
+    let address = Address::of(fragment);
+    let Ok(Route::Run(id)) = address.route() else { return false };
+    let id = id.text();
     let mut is_named = false;
     for protocol in CATALOGUE.protocols().filter(|protocol| id.starts_with(protocol.id())) {
         if protocol.id() == id

@@ -16,7 +16,7 @@
 //!   `static/study/progress.js` defines.
 
 use super::views::Breakpoint;
-use faultline_scenario::link::Diagram;
+use faultline_scenario::link::Picture;
 use faultline_state::Theme;
 use faultline_text::Language;
 use wasm_bindgen::JsCast;
@@ -179,12 +179,12 @@ pub fn theme() -> Theme {
 }
 
 /// The picture that the user prefers to the one that suits a run.
-pub fn picture() -> Option<Diagram> {
-    Diagram::ALL.into_iter().find(|picture| stored(PICTURE_KEY).as_deref() == Some(picture.word()))
+pub fn picture() -> Option<Picture> {
+    Picture::ALL.into_iter().find(|picture| stored(PICTURE_KEY).as_deref() == Some(picture.word()))
 }
 
-pub fn remember_picture(picture: Option<Diagram>) {
-    store(PICTURE_KEY, picture.map(Diagram::word));
+pub fn remember_picture(picture: Option<Picture>) {
+    store(PICTURE_KEY, picture.map(Picture::word));
 }
 
 pub fn stored(key: &str) -> Option<String> {

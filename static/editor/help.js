@@ -33,9 +33,9 @@ function open(text) {
 
 async function tutorialPage() {
   const file = language() === "zh" ? "../playground.zh.txt" : "../playground.txt";
-  const [{ marked }, markdown] = await Promise.all([import("../vendor/marked.js"), fetched(file).then((it) => it.text())]);
+  const markup = await (await fetched(file)).text();
   // The file is the site's own, so its markup is trusted.
-  const page = Object.assign(element("div", ""), { innerHTML: marked(markdown, { async: false }) });
+  const page = Object.assign(element("div", ""), { innerHTML: markup });
   page.querySelector("h1")?.remove();
   page.querySelector("p + p")?.remove();
   // The rest of the manual is not part of the site.

@@ -211,9 +211,11 @@ async function openLink(file) {
 
 /** @param {File} chosen */
 async function openFile(chosen) {
-  const bytes = new Uint8Array(await chosen.slice(0, FILE_BYTES_MAX).arrayBuffer());
-  // Windows tools save UTF-16 with a byte order mark.
-  const file = new TextDecoder(bytes[0] === 0xff ? "utf-16le" : bytes[0] === 0xfe ? "utf-16be" : "utf-8").decode(bytes);
+  // Unlike `File.text`, this follows a byte-order mark.
+  const reader = new FileReader();
+  reader.readAsText(chosen.slice(0, FILE_BYTES_MAX));
+  await new Promise((resolve) => (reader.onloadend = resolve));
+  const file = String(reader.result ?? "");
   const { exercise } = await openLink(file);
   const fragment = exercise && (await fragmentOf({ file }));
   if (fragment) location.hash = fragment;

@@ -120,6 +120,6 @@ test("cap: on a phone the partition table shows who waits and what is lost, and 
     assert.ok(await page.locator(".timed").evaluate((table) => table.getBoundingClientRect().right <= innerWidth));
     assert.deepEqual((await axe(page).analyze()).violations.map(({ id }) => id), []);
     await run("Multi-leader, last write wins").tap();
-    await address(page, /partitioned-register\?.*way=last-write/);
+    await address(page, /partitioned-register\?.*strategy=last-write/);
     await page.locator(".verdict-line").waitFor();
   }, phone(360)));

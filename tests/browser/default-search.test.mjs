@@ -19,7 +19,7 @@ async function swept(page, kind) {
 }
 
 test("after the run has ended the search still covers all of it, and says what the command line says", async () => {
-  const link = "1/idempotent-request?way=charge-first";
+  const link = "1/idempotent-request?strategy=charge-first";
   const { verdicts } = JSON.parse((await faultline("explore", link, "--json", "--keep-going")).output);
   await visiting(link, async (page) => {
     await press(page, "End");

@@ -41,14 +41,14 @@ test("a search has a worker for each core but one, and finds what a single one f
 
 test("a search is stopped at once, and another can follow", async () => {
   await visiting("1/2pc-all-yes?t=0ms&view=explore", async (page) => {
-    for (const kind of ["restart", "delay", "twice", "cut", "pause"]) await page.locator(`input[value=${kind}]`).check();
+    for (const kind of ["restart", "delay", "twice", "partition", "pause"]) await page.locator(`input[value=${kind}]`).check();
     await page.locator("#explore-number").selectOption({ label: "5 faults in total" });
     await page.locator("#explore-start").click();
     await page.locator("#explore-answer .figures").waitFor();
     await page.locator("#explore-stop").click();
     assert.match(await answered(page), /^Incomplete: stopped after/);
     await page.locator("#explore-number").selectOption({ label: "1 fault" });
-    for (const kind of ["restart", "delay", "twice", "cut", "pause"]) await page.locator(`input[value=${kind}]`).uncheck();
+    for (const kind of ["restart", "delay", "twice", "partition", "pause"]) await page.locator(`input[value=${kind}]`).uncheck();
     await page.locator("#explore-start").click();
     await page.waitForFunction(() => /No violation/.test(document.querySelector("#explore-answer")?.textContent));
   });

@@ -8,7 +8,7 @@ import { browser, site } from "./lib/stage.mjs";
 const byPointing = [
   ["Power loss", /power=/],
   ["Pause", /pause=/],
-  ["Isolate (partition)", /cut=/],
+  ["Isolate (partition)", /partition=/],
   ["Block outbound messages", /oneway=/],
   ["Slow network", /slow=/],
   ["Clock jump: +30 s", /jump=.*\+30s/],

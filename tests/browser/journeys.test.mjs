@@ -68,7 +68,7 @@ test("a run opens in Chinese on a phone", () =>
   }, phone));
 
 test("a search finds a counterexample in the worker", () =>
-  visiting("#1/idempotent-request?way=charge-first&t=0ms", async (page) => {
+  visiting("#1/idempotent-request?strategy=charge-first&t=0ms", async (page) => {
     await page.locator("#default-search").click();
     assert.match(await page.locator(".trial .added").innerText(), /crash/i);
     assert.ok(page.workers().length > 0);

@@ -46,11 +46,11 @@ test("a partition is picked node by node, and healed", () =>
 
     await tool(page, "Split").tap();
     await page.locator(WALL).waitFor({ state: "attached" });
-    await address(page, /cut=(s1,s2\/|[^&]+\/s1,s2@)/);
+    await address(page, /partition=(s1,s2\/|[^&]+\/s1,s2@)/);
 
     await tool(page, "Heal partition").tap();
     await page.locator(WALL).waitFor({ state: "detached" });
-    await address(page, /cut=[^&]+\+/);
+    await address(page, /partition=[^&]+\+/);
   }, phone));
 
 test("a line between the client and the coordinator partitions them", () =>
@@ -66,7 +66,7 @@ test("a line between the client and the coordinator partitions them", () =>
     await page.mouse.up();
 
     await tool(page, "Heal partition").waitFor();
-    await address(page, /cut=(cl\/|[^&]+\/cl@)/);
+    await address(page, /partition=(cl\/|[^&]+\/cl@)/);
     assert.equal(await page.locator(".live-menu").count(), 0);
   }));
 
@@ -308,7 +308,7 @@ test("a tap on a link offers to cut it", () =>
     const [client, coordinator] = await Promise.all(["cl", "c"].map((id) => centreOf(page.locator(node(id)))));
     await page.mouse.click((client.x + coordinator.x) / 2, (client.y + coordinator.y) / 2);
     await choose(page, "Cut this link");
-    await address(page, /cut=cl\/c@/);
+    await address(page, /partition=cl\/c@/);
   }));
 
 test("a sandbox in which nothing moves requests no frames", () =>

@@ -95,7 +95,7 @@ test(`the first answer on the SQL page downloads at most ${SQL_KB_MAX} KB for th
   }));
 
 test("if a chunk of the worker cannot be loaded, the page searches on the main thread", () =>
-  onOwnSite("1/idempotent-request?way=charge-first", async ({ page, context, requests }) => {
+  onOwnSite("1/idempotent-request?strategy=charge-first", async ({ page, context, requests }) => {
     await context.route((url) => isChunk(url.pathname), (route) => route.abort());
     assert.match(await search(page), /^Counterexample found/);
     assert.match(await page.locator(".verdict-line").innerText(), /charged twice/);
@@ -103,7 +103,7 @@ test("if a chunk of the worker cannot be loaded, the page searches on the main t
   }));
 
 test("offline, the worker gets the chunks that it has used from the service worker", () =>
-  onOwnSite("1/idempotent-request?way=charge-first", async ({ page, complaints }, site) => {
+  onOwnSite("1/idempotent-request?strategy=charge-first", async ({ page, complaints }, site) => {
     await search(page);
     await until(page, "what was used is cached", async () => {
       const cached = await cachedFiles(page);
@@ -111,7 +111,7 @@ test("offline, the worker gets the chunks that it has used from the service work
     });
     site.down = true;
     await page.goto("about:blank");
-    await page.goto(`${site.url}#1/idempotent-request?way=charge-first`);
+    await page.goto(`${site.url}#1/idempotent-request?strategy=charge-first`);
     assert.match(await search(page), /^Counterexample found/);
     assert.match(await page.locator(".verdict-line").innerText(), /charged twice/);
     assert.equal(page.workers().length, 1, "the page did not fall back to the main thread");

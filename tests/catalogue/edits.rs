@@ -10,7 +10,7 @@ use faultline_picture::steps::pair::{Contents, PairPicture};
 use faultline_picture::steps::stage::suited_to;
 use faultline_protocol::entry::SuggestedChange;
 use faultline_scenario::edits::Edit;
-use faultline_scenario::link::{Diagram, Link};
+use faultline_scenario::link::{Link, Picture};
 use faultline_scenario::outline::{Row, RowKind};
 use faultline_scenario::run::Run;
 use faultline_text::Language;
@@ -123,10 +123,10 @@ fn one_line_names_the_setting_and_its_effect() {
 
 #[test]
 fn other_sides_of_a_partition_are_a_change_but_a_new_node_on_one_is_not() {
-    let line = listed(&run("1/raft-leader-cut-off?servers=5&cut=c1,s2/s1,s3,s4,s5@300ms+700ms"));
+    let line = listed(&run("1/raft-leader-cut-off?servers=5&partition=c1,s2/s1,s3,s4,s5@300ms+700ms"));
     assert!(line.contains("Added") && line.contains("Removed"), "{line}");
 
-    let line = listed(&run("1/raft-leader-cut-off?servers=5&cut=c1,s1,s4/s2,s3,s5@300ms+700ms"));
+    let line = listed(&run("1/raft-leader-cut-off?servers=5&partition=c1,s1,s4/s2,s3,s5@300ms+700ms"));
     assert!(!line.contains("Added") && !line.contains("Removed"), "{line}");
 }
 
@@ -155,7 +155,7 @@ fn shown_nodes(run: &Run, other: &Run) -> Vec<&'static str> {
 fn is_stable(before: &Run, after: &Run) -> bool {
     let [old, new] = [shown_nodes(before, after), shown_nodes(after, before)];
     let arrows = |run: &Run| run.outline().rows.iter().filter(|row| matches!(row.kind, RowKind::Messages(_))).count();
-    let picture = |run: &Run| (suited_to(run) == Diagram::Subject).then(|| Topic::of(run));
+    let picture = |run: &Run| (suited_to(run) == Picture::Subject).then(|| Topic::of(run));
 
     new.iter().filter(|name| old.contains(name)).eq(&old)
         && after.outline().columns.len() <= before.outline().columns.len() + 1

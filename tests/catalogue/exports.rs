@@ -5,7 +5,7 @@ use faultline_export::card;
 use faultline_picture::panel::{Kind, Topic};
 use faultline_picture::steps::stage;
 use faultline_picture::svg::TOKENS;
-use faultline_scenario::link::Diagram;
+use faultline_scenario::link::Picture;
 use faultline_scenario::run::Run;
 use faultline_text::Language;
 
@@ -54,7 +54,7 @@ fn assert_run_is_drawn(id: &str, card: &str, run: &Run) {
     if key == "ring" {
         assert!(subject.contains("class=\"arc ") || subject.contains("class=\"dot "), "{id}: no arcs or keys");
     }
-    if stage::suited_to(run) == Diagram::Steps {
+    if stage::suited_to(run) == Picture::Steps {
         assert_marks(id, steps, STEPS_MARKS);
     }
 }

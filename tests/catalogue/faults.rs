@@ -42,11 +42,11 @@ fn faults_after(link: &str, key: &'static str, number: u32) -> String {
 
 #[test]
 fn new_nodes_join_the_side_with_most_of_their_kind() {
-    assert_eq!(faults_after("1/raft?cut=c1,s1/s2,s3@1s", "servers", 5), "cut=c1,s1/s2,s3,s4,s5@1s");
-    assert_eq!(faults_after("1/raft?cut=s1,s2/s3@1s", "servers", 5), "cut=s1,s2,s4,s5/s3@1s");
+    assert_eq!(faults_after("1/raft?partition=c1,s1/s2,s3@1s", "servers", 5), "partition=c1,s1/s2,s3,s4,s5@1s");
+    assert_eq!(faults_after("1/raft?partition=s1,s2/s3@1s", "servers", 5), "partition=s1,s2,s4,s5/s3@1s");
 }
 
 #[test]
 fn new_nodes_stay_out_of_a_partial_partition() {
-    assert_eq!(faults_after("1/raft?cut=s1/s2@1s", "servers", 5), "cut=s1/s2@1s");
+    assert_eq!(faults_after("1/raft?partition=s1/s2@1s", "servers", 5), "partition=s1/s2@1s");
 }

@@ -10,7 +10,7 @@ use faultline_figure::talk::Talk;
 use faultline_protocol::Protocol;
 use faultline_scenario::Scenario;
 use faultline_scenario::catalogue::Catalogue;
-use faultline_scenario::link::{Link, follows, mismatch};
+use faultline_scenario::link::{Link, mismatch};
 use faultline_scenario::notation::{Notation, is_fault_key};
 use faultline_scenario::run::Run;
 use proptest::prelude::*;
@@ -146,7 +146,12 @@ fn ambiguous_text_is_reported_as_an_error() {
 fn no_parameter_collides_with_a_tracking_parameter() {
     for protocol in CATALOGUE {
         for parameter in protocol.parameters() {
-            assert!(!follows(parameter.key), "{} of {}", parameter.key, protocol.id());
+            assert!(
+                faultline_link::Address::of(&format!("1/a?{}=1", parameter.key)).note().is_none(),
+                "{} of {}",
+                parameter.key,
+                protocol.id()
+            );
         }
     }
 }

@@ -1,6 +1,5 @@
 //! Tests over the whole catalogue. Each scenario is simulated once for all of them.
 
-mod aliases;
 mod assumptions;
 mod chapters;
 mod comparisons;
@@ -9,6 +8,7 @@ mod exports;
 mod faults;
 mod figure_edits;
 mod flow_picture;
+mod link_kinds;
 mod links;
 mod live;
 mod lock_queue;

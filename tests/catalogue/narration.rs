@@ -35,7 +35,7 @@ fn an_idle_lock_has_no_unbounded_metric() {
 fn a_crash_after_a_send_says_whether_the_message_survives() {
     for (link, en, zh) in [
         (
-            "1/idempotent-request?way=row-first&crash=s1@after:insert.1:db",
+            "1/idempotent-request?strategy=row-first&crash=s1@after:insert.1:db",
             "Its connection to Database breaks, so “insert” is lost in flight",
             "该节点与数据库的连接随之断开",
         ),

@@ -40,7 +40,7 @@ fn performs(run: &Run, step: Step, action: &Scheduled) -> bool {
 const RUNS: [&str; 6] = [
     "1/2pc",
     "1/2pc?participants=3&crash=c@after:prepare.1:p1&restart=c@40ms",
-    "1/2pc?cut=c/p1,p2@2ms+10ms&seed=3",
+    "1/2pc?partition=c/p1,p2@2ms+10ms&seed=3",
     "1/redis-lock-pause?seed=18&retry=45s",
     "1/zookeeper-lock",
     "1/3pc-quorum-commits",

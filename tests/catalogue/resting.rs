@@ -21,11 +21,11 @@ fn a_fix_rests_where_it_takes_effect() {
     for (link, words) in [
         // The failing step has another outcome.
         ("1/redis-lock-pause?fencing=on", "Storage rejects Client 1's write"),
-        ("1/cache-beside-database-late-fill?way=lease", "Cache rejects 100"),
+        ("1/cache-beside-database-late-fill?strategy=lease", "Cache rejects 100"),
         // An earlier step does.
         ("1/kafka-replication-isr-shrinks?min-isr=2&seed=2", "rejects the write"),
         // The damage is repaired afterwards.
-        ("1/cache-beside-database-late-fill?way=delete-twice", "Cache deletes 100"),
+        ("1/cache-beside-database-late-fill?strategy=delete-twice", "Cache deletes 100"),
         // The failing step never comes.
         ("1/circuit-breaker-cascade?breaker=on", "The breaker rejects the call"),
         // Without a scenario, the defaults are the unfixed design.

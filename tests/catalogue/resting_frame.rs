@@ -28,9 +28,9 @@ const COUNTEREXAMPLES: [&str; 5] = [
     "1/own?drop=bank:charge-reply:api",
     "1/redis-lock?fencing=on&retry=5s&think=0ms&until=60s&pause=c1@before:write.1:r+40s&crash=m@after:integer.1:c1&restart=m@2ms\
      &about=no-stale-write",
-    "1/cache-beside-database?way=lease&cached=off&reads=3&every=30s&until=90s&delay=r1:fill.100:c+10ms&crash=db@after:row.100:r1\
+    "1/cache-beside-database?strategy=lease&cached=off&reads=3&every=30s&until=90s&delay=r1:fill.100:c+10ms&crash=db@after:row.100:r1\
      &restart=db@4ms",
-    "1/leader-follower?way=after-sync&clients=read-later&followers=1&failover=fenced&until=15s&delay=s1:log.1:s2+11s\
+    "1/leader-follower?strategy=after-sync&clients=read-later&followers=1&failover=fenced&until=15s&delay=s1:log.1:s2+11s\
      &crash=s1@after:done.3:c1&about=writes-kept",
     "1/kafka-replication?until=33s&crash=broker1@after:produce-reply:producer&pause=broker2@before:fetch:broker1+22s&about=two-replicas",
 ];

@@ -9,7 +9,7 @@ use faultline_shop::*;
 use faultline_sim::time::Span;
 
 fn design(query: &str) -> Design {
-    Design::read(&format!("{PATH}?{query}")).unwrap_or_else(|bad| panic!("{query}: {}", bad.sentence()))
+    Design::read(&format!("1/shop?{query}")).unwrap_or_else(|bad| panic!("{query}: {}", bad.sentence()))
 }
 
 fn ended(mut simulation: Simulation) -> Simulation {
@@ -230,7 +230,7 @@ fn every_value_at_the_ends_of_its_range_runs() {
 
 #[test]
 fn an_invalid_link_suggests_a_fix() {
-    let bad = |query: &str| Design::read(&format!("{PATH}?{query}")).unwrap_err();
+    let bad = |query: &str| Design::read(&format!("1/shop?{query}")).unwrap_err();
     assert_eq!(bad("on=index,cach").instead.as_deref(), Some("cache"));
     assert_eq!(bad("databse=5").instead.as_deref(), Some("database"));
     assert_eq!(bad("load=100001").fix.en, "Expected an integer from 1 to 100000");

@@ -9,7 +9,7 @@ use faultline_picture::steps::{Steps, Strip};
 use faultline_protocol::annotation::{Annotation, Figure, Name, Names};
 use faultline_protocol::card::BandKind;
 use faultline_scenario::catalogue::Listed;
-use faultline_scenario::link::{Diagram, Link};
+use faultline_scenario::link::{Link, Picture};
 use faultline_scenario::outline::{Arrow, Leg, Outline, Row, RowKind};
 use faultline_scenario::run::Run;
 use faultline_sim::fault::Fault;
@@ -379,10 +379,10 @@ fn a_note_names_a_cause_that_changes_no_card() {
 #[test]
 fn a_run_about_load_or_distribution_opens_on_its_subject() {
     for (id, picture) in [
-        ("service-chain-outage-stays", Diagram::Subject),
-        ("load-balancer-ring-gains-a-provider", Diagram::Subject),
-        ("zookeeper-lock-herd", Diagram::Steps),
-        ("raft-stale-read", Diagram::Steps),
+        ("service-chain-outage-stays", Picture::Subject),
+        ("load-balancer-ring-gains-a-provider", Picture::Subject),
+        ("zookeeper-lock-herd", Picture::Steps),
+        ("raft-stale-read", Picture::Steps),
     ] {
         assert_eq!(suited_to(&run(&format!("1/{id}"))), picture, "{id}");
     }
@@ -417,7 +417,7 @@ fn every_caption_of_a_chapter_has_its_message_in_view_and_no_guess_is_given_away
         {
             let run = run(link);
             let mut outline = run.outline().clone();
-            for step in steps.iter().filter(|_| suited_to(&run) == Diagram::Steps) {
+            for step in steps.iter().filter(|_| suited_to(&run) == Picture::Steps) {
                 outline = outline.narrating(&run, step.event).unwrap_or(outline);
                 let shown = &outline.rows[..outline.reached(step.event)];
 
@@ -492,7 +492,7 @@ fn text_and_mermaid_say_which_part_of_a_broadcast_is_lost() {
 #[test]
 fn a_queue_alone_opens_while_its_clients_wait() {
     let run = run("1/zookeeper-lock-calm");
-    let [subject, steps] = [Diagram::Subject, Diagram::Steps].map(|picture| run.outline().opening_event(&run, picture));
+    let [subject, steps] = [Picture::Subject, Picture::Steps].map(|picture| run.outline().opening_event(&run, picture));
     assert!(subject < steps);
 
     let picture = export("1/zookeeper-lock-calm?picture=subject", Form::Picture);

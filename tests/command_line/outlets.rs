@@ -11,7 +11,7 @@ use faultline_picture::layout::{EDITED, Frame, Layout, Role, Slide};
 use faultline_protocol::annotation::Annotation;
 use faultline_protocol::card::literal;
 use faultline_scenario::figure_edits::encoding::encode;
-use faultline_scenario::link::{Diagram, Link};
+use faultline_scenario::link::{Link, Picture};
 use faultline_scenario::outline::{Column, Row, RowKind};
 use faultline_scenario::run::Run;
 use faultline_sim::trace::NodeId;
@@ -47,7 +47,7 @@ def charged_once():
 struct Case {
     kind: &'static str,
     link: String,
-    picture: Diagram,
+    picture: Picture,
     names: &'static [&'static str],
     /// The author's own title, labels and notes.
     wording: &'static [&'static str],
@@ -83,18 +83,18 @@ fn cases() -> Vec<Case> {
     let wording = &["Why we charged twice", "Our retry <b>& its key"];
     let as_pair = |link: &str| format!("{link}&picture=pair");
     vec![
-        case("built in", PAUSE, Diagram::Steps, &["Client 1", "Redis", "Client 2"], &[], "✗"),
-        case("changed", CHARGED_TWICE, Diagram::Steps, payment, &[], "✗"),
-        case("edited", &edited(CHARGED_TWICE, &edits), Diagram::Steps, renamed, wording, "✗"),
-        case("pair", &as_pair(CHARGED_TWICE), Diagram::Pair, payment, &[], "✓✗"),
-        case("edited pair", &as_pair(&edited(CHARGED_TWICE, &edits)), Diagram::Pair, renamed, wording, "✓✗"),
-        case("program", &program, Diagram::Steps, &["Shop", "Bank"], &[], "✗"),
-        case("program's pair", &as_pair(&program), Diagram::Pair, &["Shop", "Bank"], &[], "✗✓"),
-        case("sandbox", "1/redis-lock-sandbox", Diagram::Live, &["Client 1", "Redis"], &[], ""),
+        case("built in", PAUSE, Picture::Steps, &["Client 1", "Redis", "Client 2"], &[], "✗"),
+        case("changed", CHARGED_TWICE, Picture::Steps, payment, &[], "✗"),
+        case("edited", &edited(CHARGED_TWICE, &edits), Picture::Steps, renamed, wording, "✗"),
+        case("pair", &as_pair(CHARGED_TWICE), Picture::Pair, payment, &[], "✓✗"),
+        case("edited pair", &as_pair(&edited(CHARGED_TWICE, &edits)), Picture::Pair, renamed, wording, "✓✗"),
+        case("program", &program, Picture::Steps, &["Shop", "Bank"], &[], "✗"),
+        case("program's pair", &as_pair(&program), Picture::Pair, &["Shop", "Bank"], &[], "✗✓"),
+        case("sandbox", "1/redis-lock-sandbox", Picture::Live, &["Client 1", "Redis"], &[], ""),
         case(
             "edited sandbox",
             &edited("1/redis-lock-sandbox", &sandbox_edits),
-            Diagram::Live,
+            Picture::Live,
             &["invoice-worker-1", "Redis"],
             &["Try our lock"],
             "",
@@ -132,7 +132,7 @@ fn page(link: &str) -> State {
 /// What a reader takes from a figure.
 #[derive(Debug, PartialEq)]
 struct Shown {
-    picture: Diagram,
+    picture: Picture,
     title: String,
     caption: String,
     sides: Vec<Side>,
@@ -165,7 +165,7 @@ impl Shown {
         let run = figure.run();
         let sides = match figure.pair() {
             Some(pair) => pair.sides.iter().map(|side| Side::of(&side.columns, &side.rows)).collect(),
-            None if figure.picture() == Diagram::Live => {
+            None if figure.picture() == Picture::Live => {
                 let names = (0..run.topology.nodes.len())
                     .map(|node| run.topology.display_name(NodeId(node as _)).to_string())
                     .collect();
@@ -276,7 +276,7 @@ fn assert_expected(case: &Case, shown: &Shown) {
     assert_eq!(signs, case.outcome, "{kind}");
     for side in &shown.sides {
         assert!(case.names.iter().all(|name| side.names.iter().any(|it| it == name)), "{kind}: {side:?}");
-        assert_eq!(side.labels.is_empty(), case.picture == Diagram::Live, "{kind}");
+        assert_eq!(side.labels.is_empty(), case.picture == Picture::Live, "{kind}");
     }
     for words in case.wording {
         let is_note = shown.sides.iter().any(|side| side.notes.iter().any(|note| note == words));
@@ -289,7 +289,7 @@ fn assert_pages(case: &Case, shown: &Shown, link: &Link) {
     let kind = case.kind;
     let talk = Talk { scenes: vec![Scene::of(link)], ..Talk::default() };
     let mut links = vec![("link", link.to_string()), ("embed", format!("{link}&embed=1")), ("talk", talk.to_string())];
-    if case.picture != Diagram::Live {
+    if case.picture != Picture::Live {
         links.push(("revealed embed", format!("{link}&embed=1&reveal=1")));
     }
     for (outlet, link) in links {
@@ -348,7 +348,7 @@ fn assert_files(case: &Case, shown: &Shown, link: &Link) {
         }
     }
 
-    if case.picture != Diagram::Live {
+    if case.picture != Picture::Live {
         let diagram = command_line(&["export", &link.to_string(), "--as", "mermaid"]);
         shown.assert_written(&mermaid_text(&diagram), &format!("{kind}: mermaid"));
     }
@@ -397,7 +397,9 @@ fn assert_sql() {
         }
     }
     assert!(statements >= 4 && answers == 1, "{run}\n{image}");
-    assert_eq!(page(&format!("{link}&embed=1")).route.sql_query(), Some("example=gap-lock&embed=1"));
+    assert!(
+        page(&format!("{link}&embed=1")).route == faultline_state::Route::Sql("1/sql?example=gap-lock&embed=1".into())
+    );
 }
 
 #[test]

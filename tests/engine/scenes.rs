@@ -59,7 +59,7 @@ fn scenarios() -> Vec<Scenario> {
         "crash=s@100ms",
         "restart=s@130ms",
         "pause=c1@300ms+400ms",
-        "cut=s,r/c2/c3@500ms+90ms",
+        "partition=s,r/c2/c3@500ms+90ms",
         "crash=c4@after:r:stored.9",
         "restart=c4@900ms",
         "power=r@before:durable:written.12~0",

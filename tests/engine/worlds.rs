@@ -131,7 +131,7 @@ fn starts() -> Vec<World> {
     let mut worlds = Vec::new();
     let scenarios = [
         scenario(&Lease, &[], &[]),
-        scenario(&Lease, &[], &["cut=s/c1,c2@4ms", "crash=r@9ms", "pause=c3@6ms+1s"]),
+        scenario(&Lease, &[], &["partition=s/c1,c2@4ms", "crash=r@9ms", "pause=c3@6ms+1s"]),
         scenario(
             &Lease,
             &[("turns", "3")],

@@ -18,7 +18,7 @@ fn a_dead_end_violates_liveness_before_the_search_completes() {
 /// A breadth-first search alone is undecided after 300,000 states.
 #[test]
 fn a_random_walk_finds_a_stale_cache_on_any_number_of_threads() {
-    let link = "1/cache-beside-database?way=delete-twice&writers=2&cached=off";
+    let link = "1/cache-beside-database?strategy=delete-twice&writers=2&cached=off";
     let (scenario, space) = state_space_of(link, &["cache-agrees"], TimerRule::Any, NO_FAULTS);
     let [one, two] = [1, 2].map(|threads| {
         let options = Options { threads, states_max: 200_000, ..Options::default() };

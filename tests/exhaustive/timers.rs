@@ -53,12 +53,12 @@ fn any_is_refused_where_a_lease_would_never_expire() {
         let code = command::main(Catalogue(CATALOGUE), &arguments.map(str::to_owned), &mut out, &mut err);
         (code, String::from_utf8(err).unwrap())
     };
-    assert_eq!(check("1/idempotent-request?way=lease", "patient").0, 1);
+    assert_eq!(check("1/idempotent-request?strategy=lease", "patient").0, 1);
     for strategy in ["lease", "fenced"] {
-        let (code, err) = check(&format!("1/idempotent-request?way={strategy}"), "any");
+        let (code, err) = check(&format!("1/idempotent-request?strategy={strategy}"), "any");
         assert!(code == 2 && err.contains("freezes clocks"), "{strategy}: {code} {err}");
     }
-    assert_eq!(check("1/idempotent-request?way=look-first", "any").0, 1);
+    assert_eq!(check("1/idempotent-request?strategy=look-first", "any").0, 1);
 }
 
 #[test]
@@ -73,7 +73,7 @@ fn frozen_clocks_refute_cache_convergence_but_never_prove_it() {
     };
     // A reader that misses can fill the cache with the old price after the writer's delete.
     assert_eq!(check("1/cache-beside-database?cached=off", "cache-agrees"), (1, String::new()));
-    let (code, err) = check("1/cache-beside-database?cached=off&way=lease", "cache-agrees");
+    let (code, err) = check("1/cache-beside-database?cached=off&strategy=lease", "cache-agrees");
     assert!(code == 2 && err.contains("proves nothing"), "{code} {err}");
     let (code, err) = check("1/cache-beside-database?cached=off", "age-bounded");
     assert!(code == 2 && err.contains("freezes clocks"), "{code} {err}");

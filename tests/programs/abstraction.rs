@@ -211,7 +211,7 @@ pub(super) fn proved(link: &Link, properties: u32, work: u64) -> u32 {
 #[test]
 fn it_proves_nothing_that_a_rare_run_violates() {
     let undone_start = "fsync=10ms&do=client@0ms:stall-disk&do=replica@1ms:failover&power=client@30ms&restart=client@40ms\
-                        &do=client@41ms:resume-disk&cut=primary/replica@0ms+1s";
+                        &do=client@41ms:resume-disk&partition=primary/replica@0ms+1s";
     for (file, witness) in [
         ("unsent-command.py", "pause=writer@before:set:redis+50ms&crash=redis@10ms&restart=redis@20ms"),
         ("costly-restart.py", "crash=server@20ms"),

@@ -15,17 +15,17 @@ fn a_partition_ends_an_idle_session_and_releases_its_locks() {
     assert_found_by_all(&source, "assume.faults=1");
     assert!(!super::abstraction::proves(&source, 1_000_000));
 
-    for cut in ["cut=worker1/db@1s+9min", "cut=worker1/db@1s+31s"] {
+    for cut in ["partition=worker1/db@1s+9min", "partition=worker1/db@1s+31s"] {
         assert_eq!(violated(&run_of(&source, &format!("{cut}&until=11min"))), ["one-leader"]);
     }
-    assert_eq!(violated(&run_of(&source, "cut=worker1/db@1s+29s&until=11min")), [""; 0]);
+    assert_eq!(violated(&run_of(&source, "partition=worker1/db@1s+29s&until=11min")), [""; 0]);
 }
 
 #[test]
 fn only_a_reset_ends_a_session_if_partitions_are_shorter_than_its_timeout() {
     let verdicts = verdicts_of(&design("advisory-lock-lost.py"), "assume.faults=1&assume.max-delay=20s", STEPS);
     let found = verdicts.rows[0].counterexample.as_ref().expect("a counterexample");
-    assert!(found.link.contains("reset=") && !found.link.contains("cut="), "{}", found.link);
+    assert!(found.link.contains("reset=") && !found.link.contains("partition="), "{}", found.link);
 }
 
 #[test]
@@ -61,7 +61,7 @@ assume(reliable=[client, redis], ordered=[client])
 def stays_undone():
     return not (client.is_undone and 'k' in redis.data)
 ";
-    let faults = "delay=client:set:redis+2min&cut=client/redis@500ms+40s";
+    let faults = "delay=client:set:redis+2min&partition=client/redis@500ms+40s";
     assert_eq!(violated(&run_of(source, &format!("{faults}&until=3min"))), ["stays-undone"]);
     assert_eq!(checked(source, ""), Verdict::Violated);
     assert!(!super::abstraction::proves(source, 1_000_000));
@@ -114,7 +114,7 @@ fn a_request_that_waits_at_a_paused_server_outlives_its_client() {
 fn a_link_that_names_earlier_rules_opens_in_the_current_ones() {
     let source = design("advisory-lock-lost.py");
     for retired in ["client.connections=ordered&connection.model=1", "client.connections=pooled&connection.model=2"] {
-        let link = link_of(&source, &format!("{retired}&cut=worker1/db@1s+9min&until=11min&model=1"));
+        let link = link_of(&source, &format!("{retired}&partition=worker1/db@1s+9min&until=11min&model=1"));
         assert!(link.warning().is_some_and(|it| it.en.contains("made with version 1")), "{retired}");
         assert!(!link.to_string().contains("connection"), "{link}");
         assert_eq!(violated(&Run::of(link.scenario)), ["one-leader"]);

@@ -45,9 +45,9 @@ fn a_reset_a_long_partition_or_a_crash_loses_a_call_in_flight() {
     for faults in ["reset=editor/server@0.5ms", "crash=server@0.5ms&restart=server@100ms"] {
         assert_eq!(violated(&run_of(&source, faults)), ["in-order"], "{faults}");
     }
-    assert_eq!(violated(&run_of(&source, "cut=editor/server@0.5ms+20s&until=1min")), [""; 0]);
+    assert_eq!(violated(&run_of(&source, "partition=editor/server@0.5ms+20s&until=1min")), [""; 0]);
     let slow = rewritten(&source, "seconds(1)", "seconds(40)");
-    assert_eq!(violated(&run_of(&slow, "cut=editor/server@0.5ms+35s&until=1min")), ["in-order"]);
+    assert_eq!(violated(&run_of(&slow, "partition=editor/server@0.5ms+35s&until=1min")), ["in-order"]);
 
     let reliable = rewritten(&source, "reliable=[editor]", "reliable=[editor, server], max_delay=seconds(1)");
     assert_found_by_all(&reliable, "assume.faults=1");

@@ -98,6 +98,6 @@ fn a_counterexample_drops_a_message_where_that_is_enough() {
 
         let link = &verdicts.rows[0].counterexample.as_ref().expect("a counterexample").link;
         assert_eq!(link.matches("drop=").count(), 1, "{link}");
-        assert!(["cut=", "oneway=", "delay="].iter().all(|fault| !link.contains(fault)), "{link}");
+        assert!(["partition=", "oneway=", "delay="].iter().all(|fault| !link.contains(fault)), "{link}");
     }
 }

@@ -9,7 +9,7 @@ type Case = (&'static str, &'static str, &'static str);
 const ONE_FAULT: [Case; 8] = [
     ("unknown-commit.py", "", "delay=writer:update:metastore+6s"),
     ("stored-offset.py", "", "do=broker@6s:rebalance&do=broker@16s:rebalance&drop=consumer1:fetch_offset:broker*2"),
-    ("partial-partition.py", "", "cut=primary/standby@500ms+30s"),
+    ("partial-partition.py", "", "partition=primary/standby@500ms+30s"),
     ("recovery-latency.py", "warm-up=50ms", "crash=cache@40s&restart=cache@41s&until=1min"),
     ("retries-pile-up.py", "", "pause=server@500us+17s&until=1min"),
     ("slow-link.py", "", "slow=worker:store@0ms+20s~3s&until=1min"),
@@ -33,7 +33,7 @@ const SEVERAL_FAULTS: [Case; 7] = [
     (
         "paxos-volatile-promise.py",
         "",
-        "cut=proposer1,acceptor1/proposer2,acceptor3@0ms+10ms&crash=acceptor2@3.5ms&restart=acceptor2@3.6ms",
+        "partition=proposer1,acceptor1/proposer2,acceptor3@0ms+10ms&crash=acceptor2@3.5ms&restart=acceptor2@3.6ms",
     ),
     ("fenced-lease.py", "persist=off", "delay=worker1:write:store+13s&crash=redis@1s&restart=redis@2s&until=30s"),
     (

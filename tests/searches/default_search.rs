@@ -66,7 +66,7 @@ fn one_fault_violates_the_headline_property_of_these_designs() {
     for (link, property) in [
         ("redis-lock-pause?faults=none", "no-stale-write"),
         // The playhead is past the payment.
-        ("1/idempotent-request?way=charge-first&t=9ms", "charged-once"),
+        ("1/idempotent-request?strategy=charge-first&t=9ms", "charged-once"),
         // A liveness property.
         ("cache-beside-database", "cache-agrees"),
     ] {
@@ -80,7 +80,7 @@ fn one_fault_violates_the_headline_property_of_these_designs() {
 #[test]
 fn a_search_from_an_instant_injects_nothing_before_it() {
     let from = Some(Instant::START + Span::seconds(1));
-    let report = searched(&Request { from, ..request("1/idempotent-request?way=charge-first") });
+    let report = searched(&Request { from, ..request("1/idempotent-request?strategy=charge-first") });
     assert_eq!((report.status, report.has_violation(), report.coverage.from), (Status::Complete, false, from));
     assert!(report.summary.en.contains("after 1 s"), "{}", report.summary);
 }

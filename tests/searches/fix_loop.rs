@@ -3,7 +3,7 @@
 use faultline_protocol::Value;
 use faultline_scenario::Scenario;
 use faultline_scenario::assumed::Assumed;
-use faultline_scenario::link::{Diagram, Link};
+use faultline_scenario::link::{Link, Picture};
 use faultline_scenario::program::{EXAMPLES, carried, compile};
 use faultline_search::Verdict;
 use faultline_search::share::Share;
@@ -77,10 +77,10 @@ fn a_fix_replays_the_counterexample_while_the_design_is_searched() {
         assert!(search.is_in_progress() && search.asked.scenario.faults.is_empty());
         assert_eq!(search.asked.scenario.values, run.scenario.values);
 
-        let paired = fixed.after(Action::Picture(Diagram::Pair)).unwrap();
+        let paired = fixed.after(Action::Picture(Picture::Pair)).unwrap();
         assert_eq!(paired.default_search().unwrap().number, search.number);
         let shared = page(&address::to_share(&paired, false).to_string());
-        assert!(shared.player.run.scenario == run.scenario && shared.diagram() == Diagram::Pair);
+        assert!(shared.player.run.scenario == run.scenario && shared.diagram() == Picture::Pair);
 
         let reloaded = page(&address::of(&fixed));
         assert!(reloaded.player.run.scenario == search.asked.scenario && is_searching_the_run(&reloaded));
@@ -360,7 +360,7 @@ mod release {
     #[ignore = "release"]
     fn no_fix_makes_cache_aside_converge_before_the_ttl() {
         let (fixed, verdict) = fixed("1/cache-beside-database-late-fill?", "cache-agrees");
-        assert!(fixed.contains("way="), "{fixed}");
+        assert!(fixed.contains("strategy="), "{fixed}");
         assert_eq!(verdict, Some(Verdict::Violated), "{fixed}");
     }
 }

@@ -1,8 +1,8 @@
 //! Parameter sweeps.
 
 use crate::searches::KNOWN;
+use faultline_link::parsing::InputSlice;
 use faultline_scenario::link::Link;
-use faultline_scenario::parsing::InputSlice;
 use faultline_scenario::run::Run;
 use faultline_search::default_search;
 use faultline_search::share::Share;

@@ -182,8 +182,8 @@ impl Protocol for Errand {
                 source: Text::same(""),
             },
             Parameter {
-                key: "patience",
-                name: Text::new("patience", "耐心"),
+                key: "timeout",
+                name: Text::new("timeout", "超时"),
                 help: Text::same(""),
                 kind: ParameterKind::Time {
                     minimum: Span::millis(1),
@@ -227,7 +227,7 @@ impl Protocol for Errand {
     }
     fn topology(&self, values: &Values) -> Topology {
         let workers = values.number("workers") as u8;
-        let setup = Setup { workers, timeout: values.time("patience") };
+        let setup = Setup { workers, timeout: values.time("timeout") };
         let node = |index: u8| NodeSpec {
             name: NAMES[usize::from(index)],
             title: Text::same(NAMES[usize::from(index)]),

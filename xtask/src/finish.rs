@@ -14,6 +14,7 @@ use crate::process::{Outcome, both, root, run, say, target};
 use crate::split::WORKER_LOADER;
 use crate::tools::Program;
 use crate::{build, directives, files, fonts, minify, optimiser, page_cache, source, split};
+use pulldown_cmark::{Options, Parser, html};
 use std::env;
 use std::path::{Path, PathBuf};
 
@@ -41,7 +42,7 @@ pub fn trunk_hook() -> Outcome {
 }
 
 pub fn finish(staging: &Path, edition: Edition) -> Outcome {
-    rename_tutorials(staging)?;
+    render_tutorials(staging)?;
     fonts::write(staging)?;
 
     let worker = gather_worker(staging)?;
@@ -81,10 +82,15 @@ pub fn write_manual(site: &Path) -> Outcome {
     run(Program::Manual.command().arg(root()).arg(site).args(source::url()?))
 }
 
-/// A blog's generator would compile a `.md` file among its static files as a page, and Trunk cannot rename a copy.
-fn rename_tutorials(staging: &Path) -> Outcome {
-    let tutorials = TUTORIALS.map(|name| staging.join(name));
-    tutorials.iter().try_for_each(|file| files::rename(file, &file.with_extension("txt")))
+/// The markup goes in a `.txt` file, because a blog's generator would make a page of any other.
+fn render_tutorials(staging: &Path) -> Outcome {
+    for file in TUTORIALS.map(|name| staging.join(name)) {
+        let mut markup = String::new();
+        html::push_html(&mut markup, Parser::new_ext(&files::read_text(&file)?, Options::ENABLE_TABLES));
+        files::write(&file, markup)?;
+        files::rename(&file, &file.with_extension("txt"))?;
+    }
+    Ok(())
 }
 
 /// The worker's files name each other by relative URLs, so they can move together.

@@ -40,11 +40,11 @@ pub mod live;
 #[cfg(test)]
 mod tests;
 
+use faultline_link::parsing::Read;
 use faultline_protocol::entry::Expected;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::Link;
 use faultline_scenario::notation::Notation;
-use faultline_scenario::parsing::Read;
 use faultline_scenario::window::long_enough;
 use faultline_text::Text;
 use serde::{Deserialize, Serialize};
@@ -174,6 +174,8 @@ pub struct Attempt {
 /// A follow-up question.
 pub struct FollowUp {
     pub question: Text,
+    /// The question under which readers' results are stored, if it has since been reworded.
+    card: Option<&'static str>,
     /// A common misconception, if there is one.
     pub often_heard: Option<Text>,
     pub better: Text,
@@ -185,10 +187,7 @@ impl Chapter {
     /// The key under which a reader's result for this flashcard is stored. It is made of the English question, unless the
     /// file pins it with `card`.
     pub fn card_key(&self, asked: &FollowUp) -> String {
-        let question: &str = &asked.question.en;
-        let pinned = list::PINNED_CARDS.iter().find(|(chapter, text, _)| *chapter == self.id && *text == question);
-        let name = pinned.map_or(question, |(_, _, card)| *card);
-
+        let name = asked.card.unwrap_or(&asked.question.en);
         let words = name.split(|letter: char| !letter.is_ascii_alphanumeric()).filter(|word| !word.is_empty());
         format!("{}.{}", self.id, words.collect::<Vec<_>>().join("-").to_lowercase())
     }

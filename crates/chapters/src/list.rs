@@ -17,9 +17,6 @@ pub static CHAPTERS: &Chapters = &ALL;
 
 static ALL: Chapters = Chapters(LazyLock::new(|| include!(concat!(env!("OUT_DIR"), "/chapters.rs"))));
 
-/// The chapter, English question and `card` of each follow-up that has that key.
-pub(crate) const PINNED_CARDS: &[(&str, &str, &str)] = include!(concat!(env!("OUT_DIR"), "/pinned_cards.rs"));
-
 /// A slice of chapters that is built on first use.
 pub struct Chapters(LazyLock<Vec<Chapter>>);
 

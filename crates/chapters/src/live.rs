@@ -3,12 +3,12 @@
 
 use super::{Search, asking};
 use faultline_check::Verdict;
+use faultline_link::parsing::Read;
 use faultline_picture::thumbnail::Thumbnail;
 use faultline_scenario::Scenario;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::{Link, Position};
 use faultline_scenario::notation::Notation;
-use faultline_scenario::parsing::Read;
 use faultline_scenario::run::Run;
 use faultline_scenario::untriggered::{untriggered, warning};
 use faultline_scenario::window::told;

@@ -91,9 +91,9 @@ fn checked(task: &Task, link: &str) -> Outcome {
 fn a_second_or_barred_fault_does_not_solve_a_task() {
     let task = &chapter("zookeeper-lock").task;
     let headline = |faults| checked(task, &format!("1/zookeeper-lock-cut-off?{faults}")).headline.en;
-    assert_eq!(headline("cut=c1/z1@1s+60s"), "Solved");
+    assert_eq!(headline("partition=c1/z1@1s+60s"), "Solved");
     assert!(headline("pause=c1@1s+60s").contains("another kind"));
-    assert!(headline("cut=c1/z1@1s+60s&crash=r@1s").contains("a single fault"));
+    assert!(headline("partition=c1/z1@1s+60s&crash=r@1s").contains("a single fault"));
 }
 
 #[test]

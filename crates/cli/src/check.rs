@@ -12,7 +12,6 @@ use faultline_check::state_space::{self, Asymmetry, TimerRule};
 use faultline_check::{Property, PropertyKind};
 use faultline_protocol::Protocol;
 use faultline_scenario::Scenario;
-use faultline_scenario::alias;
 use faultline_scenario::assumed::in_force;
 use faultline_scenario::assumptions::statement;
 use faultline_scenario::catalogue::Catalogue;
@@ -328,7 +327,7 @@ fn set(scenario: &mut Scenario, setting: &str) -> Result<(), String> {
     let Some((key, value)) = setting.split_once('=') else {
         return Err(format!("“{setting}” has no value; write --set key=value"));
     };
-    let Some(parameter) = alias::parameter(scenario.protocol, key) else {
+    let Some(parameter) = faultline_scenario::settings::parameter(scenario.protocol, key) else {
         let known = scenario.protocol.parameters().iter().map(|parameter| parameter.key).collect::<Vec<_>>().join(", ");
         return Err(format!("unknown parameter “{key}” of {}; expected one of: {known}", scenario.protocol.id()));
     };

@@ -6,7 +6,7 @@ use super::options::{self, Parsed};
 use super::{Failure, open, steps};
 use clap::{Arg, ArgMatches};
 use faultline_scenario::catalogue::Catalogue;
-use faultline_scenario::link::{Diagram, Link};
+use faultline_scenario::link::{Link, Picture};
 use faultline_search::Verdicts;
 use faultline_search::brief::{Brief, NextStep};
 use faultline_search::default_search::{DefaultSearchReport, STEPS_DEFAULT};
@@ -52,7 +52,7 @@ pub(super) fn figure(found: &Counterexample, searched: Link, catalogue: Catalogu
     if let Some(edits) = searched.scenario.values.figure_edits() {
         scenario.values.set_figure_edits(Some(edits.clone()));
     }
-    let picture = searched.diagram().or(Some(Diagram::Steps));
+    let picture = searched.diagram().or(Some(Picture::Steps));
     Ok(Link { scenario, scenario_spec, at, picture, digest: None, ..searched })
 }
 

@@ -6,11 +6,11 @@ use clap::{Arg, Command};
 use faultline_check::Property;
 use faultline_export::json::text;
 use faultline_protocol::{Argument, CustomFault, Parameter, ParameterKind, Protocol, Values, disk};
+use faultline_scenario::Scenario;
 use faultline_scenario::assumptions::statement;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::notation::FAULTS;
 use faultline_scenario::run::Run;
-use faultline_scenario::{Scenario, alias};
 use faultline_sim::topology::Topology;
 use faultline_sim::trace::{NodeId, StepKind};
 use faultline_text::Text;
@@ -128,9 +128,6 @@ impl Description {
         }
         writeln!(out, "\nParameters: 1/{}?<parameter>=<value>", protocol.id())?;
         for Parameter { key, name, kind, source, .. } in protocol.parameters() {
-            let alias = alias::standard(key);
-            let has_alias = alias != *key && alias::parameter(protocol, &alias).is_some_and(|it| it.key == *key);
-            let key = if has_alias { format!("{key} (or {alias})") } else { (*key).to_owned() };
             writeln!(out, "  {key:<20} {name}: {}\n{:23}{source}", values(kind), "")?;
         }
         writeln!(out, "\nProperties")?;

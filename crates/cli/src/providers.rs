@@ -2,7 +2,7 @@
 
 use super::options::number;
 use faultline_components::balancing::{Fleet, Provider};
-use faultline_scenario::link::is_invisible;
+use faultline_link::is_invisible;
 
 const WEIGHT_MAX: u64 = 1_000_000;
 const PORT_MAX: u64 = 65_535;

@@ -4,8 +4,9 @@ use super::options;
 use super::{Conclusion, Failure, help};
 use clap::{Arg, Command};
 use faultline_export::json;
+use faultline_link::{Address, Route};
 use faultline_shop::{
-    Data, Design, Findings, LOAD_LEGEND, Layout, PATH, Saturation, Study, Technique, TierKind, Usage, rounded_down,
+    Data, Design, Findings, LOAD_LEGEND, Layout, Saturation, Study, Technique, TierKind, Usage, rounded_down,
 };
 use faultline_text::grouped;
 use serde_json::{Value, json};
@@ -32,9 +33,9 @@ pub(super) fn command() -> Command {
 
 /// Analyses the design in a link, or in a bare query.
 pub(super) fn shop(argument: &str, as_json: bool, out: &mut dyn Write) -> Result<Conclusion, Failure> {
-    let link = match argument.split_once('#').map_or(argument, |(_, fragment)| fragment) {
-        link if link.split('?').next() == Some(PATH) => link.to_owned(),
-        query => format!("{PATH}?{query}"),
+    let link = match Address::of(argument).route() {
+        Ok(Route::Shop) => argument.to_owned(),
+        _ => format!("{}?{argument}", Route::Shop),
     };
     let findings = Study::new(&Design::read(&link)?).finish();
     if as_json {

@@ -7,10 +7,10 @@ use super::table::write_table;
 use super::{Conclusion, Failure, help, program};
 use clap::{ArgAction, ArgMatches, Command};
 use faultline_export::json;
+use faultline_scenario::Scenario;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::Link;
 use faultline_scenario::program::InputError;
-use faultline_scenario::{Scenario, alias};
 use faultline_search::share::Share;
 use faultline_search::sweep::{
     Axis, CELL_STEPS_DEFAULT, Cell, Grid, Outcome, Request, Sweep, VALUES_MAX, default_values,
@@ -96,11 +96,15 @@ pub(super) fn report(grid: &Grid, axes: &[Axis], arguments: &ArgMatches, out: &m
 }
 
 fn axis(text: &str, scenario: &Scenario) -> Result<Axis, Failure> {
-    let released = |key| alias::parameter(scenario.protocol, key).map_or(key, |parameter| parameter.key).to_owned();
+    let current = |key| {
+        faultline_scenario::settings::parameter(scenario.protocol, key)
+            .map_or(key, |parameter| parameter.key)
+            .to_owned()
+    };
     if let Some((key, values)) = text.split_once('=') {
-        return Ok(Axis { key: released(key), values: values.to_owned() });
+        return Ok(Axis { key: current(key), values: values.to_owned() });
     }
-    let axis = Axis { key: released(text), values: String::new() };
+    let axis = Axis { key: current(text), values: String::new() };
     Ok(Axis { values: default_values(scenario, axis.dimension(scenario)?, None), ..axis })
 }
 

@@ -87,14 +87,13 @@ fn an_unknown_parameter_suggests_similar_ones() {
 }
 
 #[test]
-fn links_set_and_vary_accept_aliases() {
+fn links_set_and_vary_accept_old_keys() {
     assert_eq!(cli(&["run", "errand?timeout=50ms"]), cli(&["run", "errand?patience=50ms"]));
-    assert_eq!(cli(&["check", "errand", "--set", "timeout=50ms", "--states", "10"]).0, INCOMPLETE);
-    assert!(cli(&["describe", "errand"]).1.contains("patience (or timeout)"));
+    assert_eq!(cli(&["check", "errand", "--set", "patience=50ms", "--states", "10"]).0, INCOMPLETE);
     let sweep = |vary| cli_with_catalogue(&["sweep", "idempotent-request", "--vary", vary, "--steps", "1000"]);
-    let aliased = sweep("strategy=row-first");
-    let released = sweep("way=row-first");
-    assert_eq!((aliased.2.as_str(), &aliased), ("", &released));
+    let old = sweep("way=row-first");
+    let current = sweep("strategy=row-first");
+    assert_eq!((old.2.as_str(), &old), ("", &current));
 }
 
 #[test]

@@ -1,8 +1,8 @@
 //! The error for an unknown key in a link, with suggestions of similar parameters.
 
+use faultline_link::parsing::ParseError;
 use faultline_protocol::Parameter;
 use faultline_scenario::catalogue::Catalogue;
-use faultline_scenario::parsing::ParseError;
 
 const SUGGESTIONS_MAX: usize = 4;
 

@@ -65,20 +65,6 @@ pub fn compile(tree: &Tree) -> Result<String> {
     }
 }
 
-/// The flashcards whose keys are pinned. They are a separate table because `FollowUp` is a released, exhaustive type.
-pub fn pinned_cards(tree: &Tree) -> Result<String> {
-    let mut cards = Vec::new();
-    for (id, node) in tree.chapters() {
-        for follow_up in node.items_of("follow-up")? {
-            if let Some(card) = follow_up.optional("card") {
-                let question = follow_up.get("question")?.get("en")?.literal()?;
-                cards.push(format!("({id:?}, {question}, {})", card.literal()?));
-            }
-        }
-    }
-    Ok(format!("&[{}]", cards.join(",\n")))
-}
-
 fn chapter(tree: &Tree, id: &str, node: Node) -> Result<String> {
     let sections = ["calm", "guess", "fix", "table", "search", "further", "task", "follow-up"];
     node.with_keys(&[&["name", "question", "begins", "answer", "terms"][..], &sections].concat())?;
@@ -239,5 +225,9 @@ fn follow_up(tree: &Tree, node: Node) -> Result<String> {
     node.with_keys(&["card", "question", "often-heard", "better", "scenario"])?;
     let often_heard = option(node.optional("often-heard"), Node::text)?;
     let run = tree.scenario(node.get("scenario")?)?;
-    Ok(format!("FollowUp {{ {}, often_heard: {often_heard}, run: {run} }}", node.texts(&["question", "better"])?))
+    let card = option(node.optional("card"), |card| card.literal())?;
+    Ok(format!(
+        "FollowUp {{ {}, card: {card}, often_heard: {often_heard}, run: {run} }}",
+        node.texts(&["question", "better"])?
+    ))
 }

@@ -90,12 +90,11 @@ pub fn build_index() {
     });
 }
 
-/// Compiles `chapters.rs` and `pinned_cards.rs` from the content of the whole catalogue.
+/// Compiles `chapters.rs` from the content of the whole catalogue.
 pub fn build_chapters() {
     report(|| {
         let tree = Tree::read(&dependency_folders())?;
-        emit("chapters.rs", &chapters::compile(&tree)?)?;
-        emit("pinned_cards.rs", &chapters::pinned_cards(&tree)?)
+        emit("chapters.rs", &chapters::compile(&tree)?)
     });
 }
 

@@ -64,8 +64,21 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// The keys of a link that hold faults. Any other key must be a parameter, so a fault missing here fails the build.
 const FAULT_KEYS: [&str; 15] = [
-    "crash", "power", "restart", "pause", "cut", "oneway", "reset", "drop", "twice", "delay", "slow", "jump", "rate",
-    "do", "first",
+    "crash",
+    "power",
+    "restart",
+    "pause",
+    "partition",
+    "oneway",
+    "reset",
+    "drop",
+    "twice",
+    "delay",
+    "slow",
+    "jump",
+    "rate",
+    "do",
+    "first",
 ];
 /// The name of the default baseline. A scenario opts out with [`BASELINE_NONE`].
 const BASELINE_DEFAULT: &str = "usual";

@@ -1,7 +1,8 @@
 //! The fragment of a link to an exercise's page: `1?exercise=…&model=…&answer=…`. The texts are packed like a program's source.
 
 use crate::exercise::BYTES_MAX;
-use faultline_program::encoding::{decode_within, encode};
+use faultline_link::packing::{pack, unpack};
+use faultline_link::{Address, VERSION};
 use faultline_text::{Text, say};
 use serde::Deserialize;
 use std::fmt;
@@ -9,7 +10,6 @@ use std::fmt;
 /// The page of the course that takes its exercise from the link.
 pub const OWN: &str = "own";
 
-const VERSION: &str = "1";
 const EXERCISE: &str = "exercise";
 const ANSWER: &str = "answer";
 const MODEL: &str = "model";
@@ -27,8 +27,8 @@ pub struct Shared {
 impl Shared {
     /// Reads a fragment, with or without the URL before it. Other keys, such as tracking parameters, are ignored.
     pub fn read(link: &str) -> Result<Shared, Text> {
-        let fragment = link.split_once('#').map_or(link, |(_, fragment)| fragment).replace("&amp;", "&");
-        let (version, query) = fragment.split_once('?').unwrap_or((&fragment, ""));
+        let address = Address::of(link);
+        let version = address.path().text();
         match version.parse::<u32>() {
             _ if version == VERSION => {}
             Ok(version) => {
@@ -40,12 +40,8 @@ impl Shared {
             Err(_) => return Ok(Shared::default()),
         }
         let value = |key: &str, what: Text| {
-            let Some(packed) = query.split('&').find_map(|pair| pair.strip_prefix(key)?.strip_prefix('=')) else {
-                return Ok(None);
-            };
-            // Chats append the punctuation that follows a link.
-            let packed = packed.split(|letter: char| !letter.is_ascii_alphanumeric() && !"-_".contains(letter)).next();
-            packed.and_then(|packed| decode_within(packed, BYTES_MAX)).map(Some).ok_or_else(|| {
+            let Some(packed) = address.value(key) else { return Ok(None) };
+            unpack(packed.text(), BYTES_MAX).map(Some).ok_or_else(|| {
                 say!(
                     "The {what} in this link is truncated or corrupted. Ask for the full link, or for the file.",
                     "链接中的{what:#}不完整或已损坏。请向分享者索取完整的链接或文件。"
@@ -55,7 +51,7 @@ impl Shared {
         Ok(Shared {
             file: value(EXERCISE, Text::new("exercise", "题目"))?,
             answer: value(ANSWER, Text::new("answer", "答案"))?,
-            model: query.split('&').find_map(|pair| pair.strip_prefix(MODEL)?.strip_prefix('=')?.parse().ok()),
+            model: address.value(MODEL).and_then(|model| model.text().parse().ok()),
         })
     }
 }
@@ -63,7 +59,7 @@ impl Shared {
 /// The fragment, without its `#`.
 impl fmt::Display for Shared {
     fn fmt(&self, formatter: &mut fmt::Formatter) -> fmt::Result {
-        let pair = |(key, text): (&str, &Option<String>)| Some(format!("{key}={}", encode(text.as_ref()?)));
+        let pair = |(key, text): (&str, &Option<String>)| Some(format!("{key}={}", pack(text.as_ref()?)));
         let model = self.model.map(|model| format!("{MODEL}={model}"));
         let pairs = [pair((EXERCISE, &self.file)), model, pair((ANSWER, &self.answer))];
         let pairs: Vec<String> = pairs.into_iter().flatten().collect();

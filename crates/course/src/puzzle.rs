@@ -5,12 +5,12 @@
 
 use crate::texts::{ChineseTitles, in_sentence, text};
 use faultline_check::Verdict;
+use faultline_link::parsing::Read;
 use faultline_program::TITLE;
 use faultline_scenario::assumed::in_force;
 use faultline_scenario::assumptions::breach;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::Link;
-use faultline_scenario::parsing::Read;
 use faultline_scenario::program::{CODE, PATH};
 use faultline_scenario::run::Run;
 use faultline_scenario::untriggered::{untriggered, warning};
@@ -58,7 +58,7 @@ impl Puzzle {
     /// The run without faults.
     pub fn link(&self, language: Language) -> String {
         let source = format!("{}{TITLE}{}\n", self.code(language), self.title.in_language(language));
-        format!("{PATH}?{CODE}={}", faultline_program::encoding::encode(&source))
+        format!("{PATH}?{CODE}={}", faultline_link::packing::pack(&source))
     }
 
     pub fn solved_link(&self, language: Language) -> Read<Link> {

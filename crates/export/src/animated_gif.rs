@@ -15,7 +15,7 @@ use faultline_picture::flow::camera::NIB_PX;
 use faultline_picture::layout::Animation;
 use faultline_picture::live::figure::{FRAME_MS, Sheet};
 use faultline_picture::svg::{self, ColourScheme, Extras, TOKENS, View};
-use faultline_scenario::link::Diagram;
+use faultline_scenario::link::Picture;
 use faultline_text::Text;
 use faultline_text::say;
 use gif::{AnyExtension, DisposalMethod, Encoder, Frame, Repeat};
@@ -113,8 +113,8 @@ impl GifLayout {
         let export = Export { colour_scheme, ..export.clone() };
         let export = Framed::of(&export, frame);
         match export.figure.picture() {
-            Diagram::Live => GifLayout::of_live(&export),
-            Diagram::Timeline => GifLayout::of_timeline(&export),
+            Picture::Live => GifLayout::of_live(&export),
+            Picture::Timeline => GifLayout::of_timeline(&export),
             _ => GifLayout::of_steps(&export),
         }
     }

@@ -2,10 +2,10 @@
 
 use faultline_figure::Resolved;
 use faultline_picture::steps::stage;
-use faultline_picture::svg::{self, TOKENS};
+use faultline_picture::svg::TOKENS;
 use faultline_picture::text_metrics::wrapped;
 use faultline_scenario::catalogue::Listed;
-use faultline_scenario::link::{Diagram, Link};
+use faultline_scenario::link::{Link, Picture};
 use faultline_scenario::run::Run;
 use faultline_text::Language;
 use std::fmt::Write;
@@ -51,7 +51,7 @@ pub fn write(listed: Listed, run: &Run, language: Language) -> String {
          <rect width=\"{wide}\" height=\"{high}\" fill=\"var(--surface)\"/>\n"
     );
     let mut line = |class: &str, y: f64, size: f64, text: &str| {
-        let text = svg::escaped(text);
+        let text = faultline_text::markup::escaped(text);
         let written =
             writeln!(card, "<text class=\"{class}\" x=\"{MARGIN_PX}\" y=\"{y}\" font-size=\"{size}\">{text}</text>");
         written.expect("writing to a String cannot fail");
@@ -63,7 +63,7 @@ pub fn write(listed: Listed, run: &Run, language: Language) -> String {
 
     // The steps scroll to their end, but a subject must fit.
     let scale = match figure.picture() {
-        Diagram::Subject => STEPS_SCALE.min((high - top) / stage::height(run, Diagram::Subject, wide, language)),
+        Picture::Subject => STEPS_SCALE.min((high - top) / stage::height(run, Picture::Subject, wide, language)),
         _ => STEPS_SCALE,
     };
     let picture = stage::preview(run, language, (wide / scale, (high - top) / scale));

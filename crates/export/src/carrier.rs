@@ -8,9 +8,12 @@ use super::framed::ImageFrame;
 use super::wire::BYTES_READ_MAX;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
+use faultline_link::VERSION;
+use faultline_link::packing::escaped;
+use faultline_link::{Address, Route};
 use faultline_picture::source::qr_refusal;
 use faultline_scenario::catalogue::Catalogue;
-use faultline_scenario::link::{Link, VERSION};
+use faultline_scenario::link::Link;
 use faultline_text::Text;
 use faultline_text::say;
 use png::{BitDepth, ColorType, Decoder, Encoder, Limits};
@@ -88,9 +91,11 @@ fn first_link(addresses: &[String], catalogue: Catalogue) -> Result<Link, Text> 
 
 /// A link to the SQL page, without its embed option. That page checks the rest.
 fn sql_link(address: &str) -> Option<String> {
-    let query = faultline_sql::Link::query(address)?.replace("&amp;", "&");
-    let options: Vec<&str> = query.split('&').filter(|option| !option.starts_with("embed")).collect();
-    Some(format!("{VERSION}/sql?{}", options.join("&")))
+    let address = Address::of(address);
+    let Ok(Route::Sql) = address.route() else { return None };
+    let options = address.pairs().filter(|pair| pair.key.text() != "embed");
+    let options = Vec::from_iter(options.map(|pair| format!("{}={}", pair.key.text(), escaped(pair.value.text()))));
+    Some(format!("{}?{}", Route::Sql, options.join("&")))
 }
 
 fn addresses(file: &[u8]) -> Vec<String> {

@@ -1,64 +1,51 @@
-//! Text decoding: UTF-8, byte-order marks and line endings.
+//! A file's bytes as text with `\n` for line endings. An error's message is meant to follow the file's name.
 
-use faultline_text::Text;
-use faultline_text::say;
+use encoding_rs::UTF_8;
+use faultline_text::{Text, say};
+use std::borrow::Cow;
 
-/// Decodes a file as UTF-8 or according to its byte-order mark, and normalizes line endings to `\n`. The error message
-/// is meant to follow the file's name.
-pub fn decoded(mut bytes: Vec<u8>) -> Result<String, Text> {
-    let mislabelled = |name: &str| {
-        say!(
-            ": its byte-order mark says {name}, but the content is not valid {name}",
-            "：BOM 声明为 {name}，但内容不是有效的 {name}"
-        )
+/// Decodes UTF-8, or what a byte-order mark says.
+pub fn decoded(bytes: Vec<u8>) -> Result<String, Text> {
+    decoded_file("", bytes)
+}
+
+/// As [`decoded`], by the rules of [`checked`].
+pub fn decoded_file(name: &str, bytes: Vec<u8>) -> Result<String, Text> {
+    let (text, _, has_errors) = UTF_8.decode(&bytes);
+    let text = match text {
+        Cow::Owned(text) => text,
+        // A history can take most of the memory, so it is not copied.
+        Cow::Borrowed(_) => String::from_utf8(bytes).unwrap_or_default(),
     };
-    let mut text = match bytes.as_slice() {
-        [0xEF, 0xBB, 0xBF, ..] => {
-            bytes.drain(..3);
-            String::from_utf8(bytes).map_err(|_| mislabelled("UTF-8"))?
-        }
-        [0xFF, 0xFE, rest @ ..] => utf16(rest, u16::from_le_bytes).ok_or_else(|| mislabelled("UTF-16LE"))?,
-        [0xFE, 0xFF, rest @ ..] => utf16(rest, u16::from_be_bytes).ok_or_else(|| mislabelled("UTF-16BE"))?,
-        // NUL bytes suggest UTF-16 without a byte-order mark.
-        all if all.iter().take(100).any(|byte| *byte == 0) => {
-            return Err(Text::new(
-                ": this is not UTF-8 and has no byte-order mark; save the file as UTF-8",
-                "：不是 UTF-8 文本，也没有 BOM，请另存为 UTF-8",
-            ));
-        }
-        _ => String::from_utf8(bytes).map_err(|error| {
-            let before = &error.as_bytes()[..error.utf8_error().valid_up_to()];
-            let line = 1 + before.iter().filter(|byte| **byte == b'\n').count();
-            say!(
-                ", line {line}: this is not UTF-8; save the file as UTF-8",
-                "第 {line} 行：不是 UTF-8 文本，请另存为 UTF-8"
-            )
-        })?,
-    };
-    // CRLF and bare CR line endings. The first is removed in place, because a history can take most of the memory.
+    checked(name, text, has_errors)
+}
+
+/// Takes what a decoder has made of a file, with U+FFFD for each error. A `.log` file may have some, because MySQL
+/// writes binary values to its error log as they are.
+pub fn checked(name: &str, mut text: String, has_errors: bool) -> Result<String, Text> {
+    let is_log = name.to_ascii_lowercase().ends_with(".log");
+    let error = text.find(char::REPLACEMENT_CHARACTER).filter(|_| has_errors && !is_log);
+    // Without its byte-order mark, UTF-16 passes for UTF-8 with NULs.
+    if let Some(at) = error.or_else(|| text.lines().next()?.find('\0')) {
+        let line = 1 + text[..at].matches('\n').count();
+        return Err(say!(
+            ", line {line}: this is not UTF-8; save the file as UTF-8",
+            "第 {line} 行：不是 UTF-8 文本，请另存为 UTF-8"
+        ));
+    }
+
+    // Concatenated files have a byte-order mark at each join.
+    if text.contains('\u{feff}') {
+        let mut previous = '\n';
+        text.retain(|letter| std::mem::replace(&mut previous, letter) != '\n' || letter != '\u{feff}');
+    }
     match (text.contains('\r'), text.contains('\n')) {
         (false, _) => {}
         (true, true) if text.split('\r').skip(1).all(|rest| rest.starts_with('\n')) => text.retain(|it| it != '\r'),
         (true, true) => text = text.replace("\r\n", "\n"),
         (true, false) => text = text.replace('\r', "\n"),
     }
-    // Concatenated files have a byte-order mark at each join.
-    Ok(if text.contains("\n\u{feff}") { text.replace("\n\u{feff}", "\n") } else { text })
-}
-
-/// As [`decoded`], but a `.log` file may have bytes that are not UTF-8, which become U+FFFD. MySQL writes a statement's
-/// binary values to its error log as they are.
-pub fn decoded_file(name: &str, bytes: Vec<u8>) -> Result<String, Text> {
-    let is_utf16 = matches!(bytes[..], [0xFF, 0xFE, ..] | [0xFE, 0xFF, ..]);
-    if is_utf16 || !name.to_ascii_lowercase().ends_with(".log") {
-        return decoded(bytes);
-    }
-    decoded(String::from_utf8_lossy(&bytes).into_owned().into_bytes())
-}
-
-fn utf16(bytes: &[u8], unit: fn([u8; 2]) -> u16) -> Option<String> {
-    let (pairs, []) = bytes.as_chunks() else { return None };
-    char::decode_utf16(pairs.iter().copied().map(unit)).collect::<Result<_, _>>().ok()
+    Ok(text)
 }
 
 #[cfg(test)]
@@ -91,8 +78,8 @@ mod tests {
     fn invalid_encodings_are_rejected() {
         for (bytes, named) in [
             (b"a\nb\xe9\n".to_vec(), "line 2: this is not UTF-8"),
-            (b"\xff\xfea".to_vec(), "says UTF-16LE, but the content is not valid UTF-16LE"),
-            (b"0\x00 \x00".to_vec(), "has no byte-order mark"),
+            (b"\xff\xfea".to_vec(), "line 1: this is not UTF-8"),
+            (b"0\x00 \x00".to_vec(), "line 1: this is not UTF-8"),
         ] {
             let why = decoded(bytes).unwrap_err();
             assert!(why.en.contains(named), "{why}");

@@ -6,7 +6,7 @@ use faultline_figure::Resolved;
 use faultline_picture::layout::{self, Animation, Frame, Layout};
 use faultline_picture::source::Source;
 use faultline_picture::steps::Strip;
-use faultline_scenario::link::Diagram;
+use faultline_scenario::link::Picture;
 use faultline_text::Text;
 use serde::{Deserialize, Serialize};
 use std::ops::{Deref, RangeInclusive};
@@ -64,15 +64,15 @@ impl<'a> Framed<'a> {
             (Form::Table, _) => Ok(table::write(self)),
             (Form::Sql, _) => sql::write(self),
 
-            (Form::Mermaid, Diagram::Timeline) => mermaid::write(self),
+            (Form::Mermaid, Picture::Timeline) => mermaid::write(self),
             (Form::Mermaid, _) => Ok(mermaid::write_steps(self)),
 
-            (Form::Animation, Diagram::Timeline) => animated::write(self),
-            (Form::Animation, Diagram::Live) => Live::of(self).animated(),
+            (Form::Animation, Picture::Timeline) => animated::write(self),
+            (Form::Animation, Picture::Live) => Live::of(self).animated(),
             (Form::Animation, _) => Ok(self.animation().write(self.colour_scheme, &self.address)),
 
-            (_, Diagram::Timeline) => picture::write(self, width <= f64::from(SMALL_PX)),
-            (_, Diagram::Live) => Ok(Live::of(self).still(width)),
+            (_, Picture::Timeline) => picture::write(self, width <= f64::from(SMALL_PX)),
+            (_, Picture::Live) => Ok(Live::of(self).still(width)),
             _ => Ok(Layout::of(&self.figure, &self.layout_frame(width)).write(self.colour_scheme, &self.address)),
         }
     }

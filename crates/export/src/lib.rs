@@ -137,7 +137,7 @@ pub struct Export<'a> {
 impl<'a> Export<'a> {
     /// Exports the link's `play` range, in its language and theme. Fails if the range has no events.
     pub fn of(run: &'a Run, link: &'a Link) -> Result<Export<'a>, Text> {
-        use faultline_scenario::link::Theme;
+        use faultline_link::Theme;
         let range = EventRange::of(run, link.play.unwrap_or_default()).ok_or_else(nothing_happens)?;
         let language = link.language.unwrap_or(Language::English);
         let colour_scheme = match link.theme {

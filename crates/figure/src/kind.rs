@@ -1,12 +1,12 @@
 //! Which picture a link shows.
 
-use faultline_scenario::link::{Diagram, Link, REVEAL};
+use faultline_scenario::link::{Link, Picture, REVEAL};
 use faultline_scenario::run::Run;
 
 /// What a link says about its picture.
 #[derive(Clone, Copy)]
 pub struct Wanted {
-    pub named: Option<Diagram>,
+    pub named: Option<Picture>,
     /// Whether its steps are revealed one by one, which needs rows.
     pub reveals: bool,
     /// Whether it is an embed or an export. One that names no picture is in published posts as a timeline.
@@ -21,18 +21,18 @@ impl Wanted {
     }
 
     /// The last two are computed only if they matter, because each may take further runs.
-    pub fn picture(self, run: &Run, has_other: impl FnOnce() -> bool, usual: impl FnOnce() -> Diagram) -> Diagram {
-        if self.named == Some(Diagram::Pair) && has_other() {
-            return Diagram::Pair;
+    pub fn picture(self, run: &Run, has_other: impl FnOnce() -> bool, usual: impl FnOnce() -> Picture) -> Picture {
+        if self.named == Some(Picture::Pair) && has_other() {
+            return Picture::Pair;
         }
         if self.reveals {
-            return Diagram::Steps;
+            return Picture::Steps;
         }
 
         match self.named {
-            Some(picture) if picture != Diagram::Pair => picture,
-            _ if run.scenario.values.is_sandbox() => Diagram::Live,
-            None if self.is_published => Diagram::Timeline,
+            Some(picture) if picture != Picture::Pair => picture,
+            _ if run.scenario.values.is_sandbox() => Picture::Live,
+            None if self.is_published => Picture::Timeline,
             _ => usual(),
         }
     }

@@ -9,7 +9,7 @@ use faultline_protocol::ScenarioSpec;
 use faultline_protocol::annotation::Figure;
 use faultline_scenario::edits::Edit;
 use faultline_scenario::figure_edits::{Runs, caption_in, title_in};
-use faultline_scenario::link::{Diagram, Link};
+use faultline_scenario::link::{Link, Picture};
 use faultline_scenario::outline::Unapplied;
 use faultline_scenario::run::Run;
 use faultline_scenario::side_by_side::carry;
@@ -19,7 +19,7 @@ use faultline_text::Text;
 pub struct Resolved<'a> {
     run: &'a Run,
     entry: Option<&'static ScenarioSpec>,
-    picture: Diagram,
+    picture: Picture,
     /// The second run that the link names.
     named: Option<Named<'a>>,
 }
@@ -31,7 +31,7 @@ enum Named<'a> {
 
 /// The run that a link names for its pair, if it shows one. Without it, a pair has the [counterpart](Run::counterpart).
 pub fn named_run(link: &Link, run: &Run) -> Option<Run> {
-    if link.diagram() != Some(Diagram::Pair) {
+    if link.diagram() != Some(Picture::Pair) {
         return None;
     }
     if let Some(beside) = &link.beside {
@@ -69,10 +69,10 @@ impl<'a> Resolved<'a> {
     pub fn of_parts(
         run: &'a Run,
         entry: Option<&'static ScenarioSpec>,
-        picture: Diagram,
+        picture: Picture,
         named: Option<&'a Run>,
     ) -> Resolved<'a> {
-        let named = if picture == Diagram::Pair { named.map(Named::Given) } else { None };
+        let named = if picture == Picture::Pair { named.map(Named::Given) } else { None };
         Resolved { run, entry, picture, named }
     }
 
@@ -81,14 +81,14 @@ impl<'a> Resolved<'a> {
         self.run
     }
 
-    pub fn picture(&self) -> Diagram {
+    pub fn picture(&self) -> Picture {
         self.picture
     }
 
     /// The run beside it. Only a pair has one.
     pub fn other(&self) -> Option<&Run> {
         match &self.named {
-            _ if self.picture != Diagram::Pair => None,
+            _ if self.picture != Picture::Pair => None,
             Some(Named::Simulated(run)) => Some(run),
             Some(Named::Given(run)) => Some(run),
             None => counterpart(self.run),
@@ -141,7 +141,7 @@ impl<'a> Resolved<'a> {
         if let Some(caption) = self.edited_caption() {
             return caption;
         }
-        if self.picture == Diagram::Pair {
+        if self.picture == Picture::Pair {
             return self.change().unwrap_or(Text::NONE);
         }
         self.answer().cloned().unwrap_or(Text::NONE)
@@ -151,7 +151,7 @@ impl<'a> Resolved<'a> {
     pub fn answer(&self) -> Option<&'static Text> {
         let spec = self.entry?;
         // A sandbox has a hint in its place, and beside another run it would seem to be about both.
-        let is_alone = !self.run.scenario.values.is_sandbox() && self.picture != Diagram::Pair;
+        let is_alone = !self.run.scenario.values.is_sandbox() && self.picture != Picture::Pair;
         (is_alone && question::is_answered(spec, self.run)).then_some(&spec.answer)
     }
 

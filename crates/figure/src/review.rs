@@ -6,7 +6,7 @@
 use crate::Resolved;
 use crate::draft::Draft;
 use faultline_protocol::annotation::Annotation;
-use faultline_scenario::link::Diagram;
+use faultline_scenario::link::Picture;
 use faultline_scenario::outline::sheet::{Handle, Sheet};
 use faultline_scenario::outline::{Row, RowKind};
 use faultline_scenario::run::Run;
@@ -34,7 +34,7 @@ pub fn old_names(figure: &Resolved, draft: Option<&Draft>, language: Language) -
     list.check(&caption, |text| Some(Annotation::Caption(text)));
     if let Some(draft) = draft {
         for sheet in &draft.sheets {
-            list.check_rows(sheet, figure.picture() != Diagram::Subject);
+            list.check_rows(sheet, figure.picture() != Picture::Subject);
         }
     }
     list.found

@@ -4,7 +4,7 @@ use faultline_check::chart::{Chart, Shape};
 use faultline_protocol::ShownBy;
 use faultline_protocol::annotation::Show;
 use faultline_scenario::figures::LOAD_EVENTS_MIN;
-use faultline_scenario::link::Diagram;
+use faultline_scenario::link::Picture;
 use faultline_scenario::run::Run;
 use faultline_sim::show::{ConditionKind, LockState, Panel};
 use faultline_sim::trace::StretchKind;
@@ -12,9 +12,9 @@ use faultline_sim::trace::StretchKind;
 const CHARTS_MAX: usize = 3;
 
 /// The picture that answers a run's question best. Messages explain nothing about load or the placement of keys.
-pub fn suited_to(run: &Run) -> Diagram {
+pub fn suited_to(run: &Run) -> Picture {
     if let Some(show) = run.outline().annotations().show {
-        return if show == Show::Subject { Diagram::Subject } else { Diagram::Steps };
+        return if show == Show::Subject { Picture::Subject } else { Picture::Steps };
     }
     if let Some(origin) = run.origin() {
         return suited_to(origin);
@@ -25,7 +25,7 @@ pub fn suited_to(run: &Run) -> Diagram {
         Some(Kind::Shards { .. }) => run.scene(run.story().decisive).panels.iter().any(tells_all),
         _ => false,
     };
-    if is_about_placement || shows_charts(run) { Diagram::Subject } else { Diagram::Steps }
+    if is_about_placement || shows_charts(run) { Picture::Subject } else { Picture::Steps }
 }
 
 fn tells_all(panel: &Panel) -> bool {

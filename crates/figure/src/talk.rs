@@ -4,9 +4,11 @@
 //! `?` and `&`. An invalid scene keeps its position and shows its error.
 
 use crate::Resolved;
+use faultline_link::parsing::{InputSlice, Read};
+use faultline_link::{Address, Route};
+use faultline_link::{Theme, VERSION};
 use faultline_scenario::catalogue::Catalogue;
-use faultline_scenario::link::{BYTES_MAX, Diagram, Link, Theme, VERSION, without_additions};
-use faultline_scenario::parsing::{InputSlice, Read};
+use faultline_scenario::link::{BYTES_MAX, Link, Picture};
 use faultline_scenario::run::Run;
 use faultline_text::{Language, Text, say};
 use std::fmt;
@@ -83,8 +85,8 @@ impl Scene {
 
 /// It keeps its picture, and the other run if that is a pair.
 fn without_display_options(mut link: Link) -> Link {
-    if link.diagram() == Some(Diagram::Pair) {
-        link.picture = Some(Diagram::Pair);
+    if link.diagram() == Some(Picture::Pair) {
+        link.picture = Some(Picture::Pair);
     } else {
         link.compare.clear();
         link.beside = None;
@@ -93,13 +95,7 @@ fn without_display_options(mut link: Link) -> Link {
 }
 
 impl Talk {
-    /// Whether a link is a talk rather than a run.
-    pub fn is_named_by(text: &str) -> bool {
-        let path = text.split('?').next().unwrap_or_default();
-        path.strip_prefix(VERSION).and_then(|path| path.strip_prefix('/')) == Some(NAME)
-    }
-
-    /// Parses a talk's link that [`without_additions()`] has cleaned.
+    /// Parses a talk's link.
     pub fn read(text: &str, catalogue: Catalogue) -> Read<Talk> {
         if text.len() > BYTES_MAX {
             let limit = BYTES_MAX / 1024;
@@ -111,20 +107,21 @@ impl Talk {
 
     /// Parses the user's own talk, which may have grown too long for a link.
     pub fn read_draft(text: &str, catalogue: Catalogue) -> Read<Talk> {
-        let whole = InputSlice::of(text);
-        let mut talk = Talk::default();
-        let query = whole.split('?').map(|(_, query)| query);
-        for part in query.into_iter().flat_map(|query| query.split_all('&')).filter(|part| !part.text().is_empty()) {
-            match part.text().split_once('=') {
-                Some(("scene", _)) if talk.scenes.len() == SCENES_MAX => {
+        let address = Address::of(text);
+        Talk::of_address(&address, catalogue).map_err(|error| address.locate(error))
+    }
+
+    fn of_address(address: &Address, catalogue: Catalogue) -> Read<Talk> {
+        let mut talk = Talk { language: address.language(), theme: address.theme(), ..Talk::default() };
+        for pair in address.pairs() {
+            let part = pair.whole;
+            match pair.key.text() {
+                "scene" if talk.scenes.len() == SCENES_MAX => {
                     let fix = Text::new("Remove the rest", "请删除多余的部分");
                     return Err(part.bad(say!("more than {SCENES_MAX} scenes", "场景超过 {SCENES_MAX} 个"), fix));
                 }
-                Some(("scene", scene)) => talk.scenes.push(Scene::read(scene, catalogue)),
-                Some(("lang", "en")) => talk.language = Some(Language::English),
-                Some(("lang", "zh")) => talk.language = Some(Language::SimplifiedChinese),
-                Some(("theme", "light")) => talk.theme = Some(Theme::Light),
-                Some(("theme", "dark")) => talk.theme = Some(Theme::Dark),
+                "scene" => talk.scenes.push(Scene::read(pair.value.text(), catalogue)),
+                _ if pair.language().is_some() || pair.theme().is_some() => {}
                 _ => {
                     let fix = Text::new(
                         "A talk accepts only scene=, lang= and theme=",
@@ -136,16 +133,15 @@ impl Talk {
         }
         if talk.scenes.is_empty() {
             let fix = Text::new("Add scene= and a scenario ID", "请添加 scene= 和场景 ID");
-            return Err(whole.bad(Text::new("the talk has no scenes", "讲解中没有场景"), fix));
+            return Err(InputSlice::of(address.text()).bad(Text::new("the talk has no scenes", "讲解中没有场景"), fix));
         }
         Ok(talk)
     }
 
     /// The scenes of a pasted link to a talk or to one run. The error is a sentence.
     pub fn scenes_of(text: &str, catalogue: Catalogue) -> Result<Vec<Scene>, Text> {
-        let plain = without_additions(text, catalogue);
-        if Talk::is_named_by(&plain) {
-            return Talk::read(&plain, catalogue).map(|talk| talk.scenes).map_err(|bad| bad.sentence());
+        if let Ok(Route::Talk) = Address::of(text).route() {
+            return Talk::read(text, catalogue).map(|talk| talk.scenes).map_err(|bad| bad.sentence());
         }
         Link::read(text, catalogue).map(|link| vec![Scene::of(&link)]).map_err(|bad| bad.sentence())
     }
@@ -185,7 +181,6 @@ mod tests {
         assert_eq!(talk.to_string(), text);
         let link = talk.scenes[1].link.as_ref().expect("a run");
         assert_eq!(link.to_string(), "1/errand?workers=3&crash=a@3ms&t=2ms");
-        assert!(Talk::is_named_by(text) && !Talk::is_named_by("1/talking?t=2ms") && !Talk::is_named_by("1/errand"));
     }
 
     #[test]

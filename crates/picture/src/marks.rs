@@ -1,8 +1,9 @@
 //! A tree of marks with CSS classes. The page renders it as DOM elements, and exports write it as SVG text.
 
 use super::path::{Path, written};
-use super::svg::{ColourScheme, TOKENS, escaped, words};
+use super::svg::{ColourScheme, TOKENS, words};
 use super::text_metrics;
+use faultline_text::markup::escaped;
 
 /// A drawable element.
 #[derive(Clone, Debug, PartialEq)]

@@ -5,6 +5,8 @@ use crate::path::Path;
 use crate::steps::Strip;
 use crate::steps::strip::Block;
 use crate::svg::{self, Style};
+use faultline_link::pairs;
+use faultline_link::parsing::InputSlice;
 use faultline_text::{Language, Text, say};
 use qrcodegen::{QrCode, QrCodeEcc};
 
@@ -39,8 +41,7 @@ impl Source {
     fn line(&self) -> Text {
         let address = self.address.split_once("://").map_or(self.address.as_str(), |(_, rest)| rest);
         let (path, query) = address.split_once('?').unwrap_or((address, ""));
-        let mut keys = query.split('&').filter_map(|part| part.split_once('='));
-        let is_plain = keys.all(|(key, _)| DISPLAY_KEYS.contains(&key));
+        let is_plain = pairs(InputSlice::of(query)).all(|pair| DISPLAY_KEYS.contains(&pair.key.text()));
 
         let site = path.split_once('#').map_or("", |(site, _)| site.trim_end_matches('/'));
         match if is_plain { path.trim_end_matches(['#', '/']) } else { site } {

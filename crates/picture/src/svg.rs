@@ -13,6 +13,7 @@ use super::text_metrics::{self, BOLD};
 use faultline_sim::sorted::sort_by_key;
 use faultline_sim::trace::EventIndex;
 use faultline_text::Language;
+use faultline_text::markup::escaped;
 
 /// How much wider than its room a text may be before it is cut short.
 pub(crate) const CONDENSED_MAX: f64 = 1.45;
@@ -358,9 +359,4 @@ impl Style<'_> {
 pub fn words(text: &mut String, class: &str, x: f64, y: f64, words: &str) {
     let words = escaped(words);
     text.push_str(&format!("<text class=\"{class}\" x=\"{}\" y=\"{}\">{words}</text>", written(x), written(y)));
-}
-
-/// Escapes XML text content, in which `]]>` is not allowed either.
-pub fn escaped(words: &str) -> String {
-    words.replace('&', "&amp;").replace('<', "&lt;").replace("]]>", "]]&gt;")
 }

@@ -9,7 +9,7 @@ use crate::names::{self, Kinds};
 use crate::node::{Instance, ProgramNode};
 use crate::parameters::{self, FSYNC, LATENCY};
 use crate::transport::accepts_connections;
-use crate::{about, encoding, picture, program, properties, warnings};
+use crate::{about, picture, program, properties, warnings};
 use faultline_check::{Property, PropertyKind};
 use faultline_components::timing::LATENCY_MODEL;
 use faultline_lang::{Argument, Component, Error, Lints, Location, Module, System, excerpt, weakenings};
@@ -147,7 +147,7 @@ impl Source for Compiled {
     }
 
     fn encoded(&self) -> &str {
-        self.encoded.get_or_init(|| encoding::encode(self.source))
+        self.encoded.get_or_init(|| faultline_link::packing::pack(self.source))
     }
 
     fn incident(&self) -> Option<&'static Incident> {

@@ -23,7 +23,6 @@ mod compiled;
 mod contents;
 pub mod database;
 pub mod description;
-pub mod encoding;
 pub mod examples;
 mod names;
 mod narration;
@@ -44,6 +43,7 @@ mod warnings;
 
 pub use compiled::TITLE;
 pub use faultline_lang::VERSION as LANGUAGE_VERSION;
+pub use faultline_lang::limits::SOURCE_BYTES;
 pub use faultline_lang::{Error, Location, System};
 pub use names::RECORD;
 pub use node::{Instance, ProgramNode};

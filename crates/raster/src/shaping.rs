@@ -37,13 +37,8 @@ fn line_of<'a>(node: Node<'a, '_>) -> Option<&'a str> {
 }
 
 fn write_line(svg: &mut String, line: &str) {
-    for letter in line.chars() {
-        match letter {
-            '&' => svg.push_str("&amp;"),
-            '<' => svg.push_str("&lt;"),
-            '>' => svg.push_str("&gt;"),
-            _ => svg.push(letter),
-        }
+    for letter in faultline_text::markup::escaped(line).chars() {
+        svg.push(letter);
         if JOINING.contains(&letter) {
             svg.push(NON_JOINER);
         }

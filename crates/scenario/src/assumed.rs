@@ -1,7 +1,7 @@
 //! A user's changes to a protocol's assumptions, and their notation in links: `assume.faults=1`.
 
 use crate::Scenario;
-use crate::parsing::{InputSlice, Read, listed};
+use faultline_link::parsing::{InputSlice, Read, listed};
 use faultline_protocol::assumptions::DUPLICATES;
 use faultline_protocol::{Assumptions, Clocks};
 use faultline_sim::time::Span;

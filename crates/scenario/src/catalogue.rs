@@ -2,9 +2,9 @@
 //! links, the CLI and the player.
 
 use super::notation::Notation;
-use super::parsing::nearest;
 use super::{About, Scenario};
 use faultline_check::Verdict;
+use faultline_link::parsing::nearest;
 use faultline_protocol::Value;
 use faultline_protocol::sandbox::{ID_SUFFIX, Sandbox};
 use faultline_protocol::{Expected, Family, Protocol, ScenarioSpec};

@@ -16,7 +16,8 @@ pub(crate) fn numbered(name: &str) -> Option<(&str, usize)> {
 impl Run {
     /// The first event from `from` on that has this name. `<name> #3` is the third such event.
     pub fn find_event(&self, name: &str, from: EventIndex) -> Option<EventIndex> {
-        let (name, skipped) = numbered(name)?;
+        let name = faultline_link::migration::event_name(name);
+        let (name, skipped) = numbered(&name)?;
         (from..self.len()).filter(|event| self.event_names(*event).iter().any(|known| known == name)).nth(skipped)
     }
 

@@ -9,7 +9,7 @@
 //!
 //! | Module | Job |
 //! | --- | --- |
-//! | [`notation`], [`parsing`], [`program`] | faults as text, parse errors, and the scenarios of users' programs |
+//! | [`notation`], [`program`] | faults as text, and the scenarios of users' programs |
 //! | [`assumptions`], [`window`] | which faults lie beyond the assumptions, and how long a run must last |
 //! | [`narration`], [`words`] | a sentence for each event, and descriptions of faults and messages |
 //! | [`story`] | a run's bands, arrows, key steps and decisive event |
@@ -20,7 +20,6 @@
 //!
 //! `faultline-figure` decides which picture a link shows, and `faultline-picture` draws it.
 
-pub mod alias;
 pub mod assumed;
 pub mod assumptions;
 pub mod catalogue;
@@ -46,7 +45,6 @@ pub mod notation;
 pub mod omitted;
 pub mod outline;
 pub mod ownership;
-pub mod parsing;
 pub mod program;
 pub mod replay;
 pub mod run;

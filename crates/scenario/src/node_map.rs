@@ -191,8 +191,8 @@ db = Ledger()
     #[test]
     fn a_partition_survives_the_removal_of_some_nodes() {
         assert_eq!(
-            faults_after("servers=5&cut=server1,server5/server2,server3,server4@1s", 4),
-            "cut=server1/server2,server3,server4@1s"
+            faults_after("servers=5&partition=server1,server5/server2,server3,server4@1s", 4),
+            "partition=server1/server2,server3,server4@1s"
         );
         assert_eq!(faults_after("servers=5&oneway=server5/server1/server2@1s", 4), "");
     }

@@ -7,6 +7,13 @@ use faultline_protocol::{Parameter, ParameterKind, Protocol, Value};
 use faultline_sim::time::{Span, TIME_MAX_MICROS};
 use faultline_text::{Text, say};
 
+/// The parameter that a link's key or an option names.
+pub fn parameter(protocol: &dyn Protocol, written: &str) -> Option<&'static Parameter> {
+    let parameters = protocol.parameters();
+    let key = faultline_link::migration::key(written, parameters.iter().map(|parameter| parameter.key))?;
+    parameters.iter().find(|parameter| parameter.key == key)
+}
+
 /// The settings that differ from their defaults and can affect the run, as a sentence. An answer is true only with them.
 pub fn non_default(scenario: &Scenario) -> Option<Text> {
     let Scenario { protocol, values, .. } = scenario;

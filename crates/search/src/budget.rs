@@ -1,7 +1,8 @@
 //! Fault budgets: `crash=1,drop=2`; restricted to a node, `crash:c=1`; for a protocol-specific fault, `do.lose=1`.
 
+use faultline_link::migration;
+use faultline_link::parsing::{InputSlice, Read};
 use faultline_protocol::Protocol;
-use faultline_scenario::parsing::{InputSlice, Read};
 use faultline_sim::fault::Fault;
 use faultline_sim::fault_kind::FAULTS_DEFAULT;
 use faultline_sim::fault_kind::FaultKind;
@@ -124,7 +125,10 @@ impl Budget {
             let (kind, custom_fault) = kind.split('.').map_or((kind, None), |(kind, key)| (kind, Some(key)));
 
             let known = FaultKind::ALL.map(FaultKind::key).join(", ");
-            let kind = FaultKind::of_key(kind.text()).ok_or_else(|| {
+            let kind = FaultKind::of_key(
+                migration::key(kind.text(), FaultKind::ALL.into_iter().map(FaultKind::key)).unwrap_or(kind.text()),
+            )
+            .ok_or_else(|| {
                 let continuous = FaultKind::NOT_SEARCHED.into_iter().find(|(key, _)| *key == kind.text());
                 let no_kind = match continuous {
                     Some((_, Text { en, zh })) => {
@@ -150,8 +154,7 @@ impl Budget {
                     let what = say!("the protocol defines no such fault", "该协议没有定义这种故障");
                     key.bad(what, say!("Use “do.” followed by one of: {known}", "请在 do. 后加上以下之一：{known}"))
                 };
-                faultline_scenario::alias::resolve(key.text(), declared.clone().map(|declared| declared.key))
-                    .ok_or_else(unknown)
+                migration::key(key.text(), declared.clone().map(|declared| declared.key)).ok_or_else(unknown)
             });
 
             let most = most.map(|most| match most.text().parse::<u8>() {

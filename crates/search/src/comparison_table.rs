@@ -2,11 +2,11 @@
 
 use crate::seed_sweep::{SEEDS_MAX, Sampling, Spread, SweepResults, Tally};
 use crate::share::Share;
+use faultline_link::parsing::Read;
 use faultline_protocol::comparison::{Column, ComparedStrategy, Comparison, Load};
 use faultline_scenario::Scenario;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::Link;
-use faultline_scenario::parsing::Read;
 use serde::{Deserialize, Serialize};
 
 /// A comparison in progress. [`Tabulation::advance`] advances it incrementally.

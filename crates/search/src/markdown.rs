@@ -8,6 +8,7 @@ use faultline_scenario::run::Run;
 use faultline_scenario::settings::non_default;
 use faultline_scenario::words::Words;
 use faultline_text::{Language, Text, say};
+use percent_encoding::{AsciiSet, CONTROLS, utf8_percent_encode};
 
 pub struct Review<'a> {
     pub title: &'a Text,
@@ -101,8 +102,8 @@ impl Review<'_> {
     }
 
     fn link(&self, label: &Text, url: &str) -> String {
-        let encode = |url: String, mark: char| url.replace(mark, &format!("%{:02X}", mark as u8));
-        format!("[{}]({})", self.text(label), "()<>| ".chars().fold(url.to_owned(), encode))
+        const MARKUP: &AsciiSet = &CONTROLS.add(b'(').add(b')').add(b'<').add(b'>').add(b'|').add(b' ');
+        format!("[{}]({})", self.text(label), utf8_percent_encode(url, MARKUP))
     }
 
     /// Titles and values may come from a user's program, so nothing in them may act as markup.

@@ -1,7 +1,7 @@
 //! The check that a link has a workload to search.
 
+use faultline_link::parsing::{InputSlice, Read};
 use faultline_scenario::link::Link;
-use faultline_scenario::parsing::{InputSlice, Read};
 use faultline_text::{Text, say};
 
 /// Refuses a link to a sandbox. A result would cover only the requests that the user happened to send.

@@ -3,10 +3,10 @@
 use crate::model_check::{Bounds, CheckRequest, ModelCheckReport, OrderSearch, VerdictSummary};
 use faultline_check::measure::{Extent, Measure};
 use faultline_check::state_space::TimerRule;
+use faultline_link::parsing::Read;
 use faultline_protocol::comparison::{ComparedStrategy, Comparison, Searched, Situation};
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::Link;
-use faultline_scenario::parsing::Read;
 use faultline_scenario::run::Run;
 use faultline_sim::time::Span;
 use faultline_text::Text;

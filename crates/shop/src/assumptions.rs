@@ -81,7 +81,7 @@ pub static FIELDS: [Field; 17] = [
     field("orders", SHARE, |all| &mut all.orders, "New orders, %", "下单的比例（%）"),
     field("search-queries", (1, 1_000), |all| &mut all.search_queries, "Queries per search", "单次搜索的等效查询次数"),
     field("order-queries", (2, 100), |all| &mut all.order_queries, "Queries per order", "每次下单的读写次数"),
-    field("patience", (1, 30), |all| &mut all.timeout, "Client timeout, s", "客户端超时（秒）"),
+    field("timeout", (1, 30), |all| &mut all.timeout, "Client timeout, s", "客户端超时（秒）"),
     field("server", CAPACITY, |all| &mut all.server, "Server capacity, requests/s", "单台服务器吞吐量（QPS）"),
     field(
         "database",

@@ -1,14 +1,12 @@
 //! A design of the shop under a load, and its link: `1/shop?load=1000&on=index,cache&database=2000`.
 
 use super::{Assumptions, FIELDS, Field, Layout, Technique};
-use faultline_scenario::parsing::{InputSlice, ParseError, Read, nearest};
+use faultline_link::parsing::{InputSlice, ParseError, Read, nearest};
+use faultline_link::{Address, Route, migration};
 use faultline_text::Text;
 use faultline_text::say;
 use serde::{Deserialize, Serialize};
 use std::fmt;
-
-/// The path of its link.
-pub const PATH: &str = "1/shop";
 
 /// Link keys that only affect presentation.
 const PRESENTATION_KEYS: [&str; 3] = ["lang", "theme", "embed"];
@@ -60,20 +58,18 @@ impl Default for Design {
 }
 
 impl Design {
-    /// Parses the fragment of a link whose path is [`PATH`].
+    /// Parses a link to the shop.
     ///
     /// # Errors
     /// The first parameter that is unknown or out of range.
     pub fn read(text: &str) -> Read<Design> {
-        let mut design = Design::default();
-        let Some((_, query)) = InputSlice::of(text).split('?') else { return Ok(design) };
-        for pair in query.split_all('&').filter(|pair| !pair.text().is_empty()) {
-            let (key, value) = pair.split('=').unwrap_or((pair, pair.after(pair.text().len())));
-            if !PRESENTATION_KEYS.contains(&key.text()) {
-                design.set(key, value)?;
+        Address::read_located(text, |address| {
+            let mut design = Design::default();
+            for pair in address.pairs().filter(|pair| !PRESENTATION_KEYS.contains(&pair.key.text())) {
+                design.set(pair.key, pair.value)?;
             }
-        }
-        design.validated(query)
+            design.validated(address.query())
+        })
     }
 
     /// A copy with the user's input applied to the field with this link key.
@@ -142,7 +138,9 @@ impl Design {
             }
             other => {
                 let keys: Vec<&str> = ["load", "on"].into_iter().chain(FIELDS.iter().map(|field| field.key)).collect();
-                let field = Field::with_key(other).ok_or_else(|| unknown(key, &keys))?;
+                let field = migration::key(other, keys.iter().copied())
+                    .and_then(Field::with_key)
+                    .ok_or_else(|| unknown(key, &keys))?;
                 field.set(&mut self.assumptions, value.number(field.least.into(), field.most.into())? as u32);
             }
         }
@@ -200,6 +198,6 @@ impl fmt::Display for Design {
         }
         let changed = FIELDS.iter().filter(|field| !field.is_default(self.assumptions));
         parameters.extend(changed.map(|field| format!("{}={}", field.key, field.get(self.assumptions))));
-        write!(formatter, "{PATH}{}{}", if parameters.is_empty() { "" } else { "?" }, parameters.join("&"))
+        write!(formatter, "{}{}{}", Route::Shop, if parameters.is_empty() { "" } else { "?" }, parameters.join("&"))
     }
 }

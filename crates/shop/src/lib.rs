@@ -21,7 +21,7 @@ mod technique;
 mod words;
 
 pub use assumptions::{Assumptions, FIELDS, Field};
-pub use design::{Design, Load, PATH};
+pub use design::{Design, Load};
 pub use layout::{Data, Kind, Layout, Request, TierKind, Visit};
 pub use outcome::{Limit, Outcome, SLOTS, Saturation, UTILISATION_TARGET_PERCENT, Usage, Wait};
 pub use simulation::{BUYERS, LASTS, SALE_BEGINS, SALE_LASTS, Simulation};

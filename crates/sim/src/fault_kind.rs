@@ -68,7 +68,7 @@ impl FaultKind {
             FaultKind::Duplicate => ("twice", "duplicated message", "duplicated messages", "消息重复"),
             FaultKind::Delay => ("delay", "delayed message", "delayed messages", "消息延迟"),
             FaultKind::Pause => ("pause", "pause", "pauses", "停顿"),
-            FaultKind::Partition => ("cut", "partition", "partitions", "网络分区"),
+            FaultKind::Partition => ("partition", "partition", "partitions", "网络分区"),
             FaultKind::OneWayPartition => ("oneway", "one-way partition", "one-way partitions", "单向分区"),
             FaultKind::Reset => ("reset", "connection reset", "connection resets", "连接重置"),
             FaultKind::ClockJump => ("jump", "clock jump", "clock jumps", "时钟跳变"),
@@ -94,7 +94,6 @@ impl FaultKind {
     /// Parses a key or its alias.
     pub fn of_key(key: &str) -> Option<FaultKind> {
         match key {
-            "partition" => Some(FaultKind::Partition),
             "duplicate" => Some(FaultKind::Duplicate),
             _ => FaultKind::ALL.into_iter().find(|kind| kind.key() == key),
         }

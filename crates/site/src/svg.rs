@@ -4,10 +4,11 @@
 //! programs without CSS. An inline picture is painted by the page's style sheet.
 
 use faultline_export::{Export, Form};
-use faultline_picture::svg::{TOKENS, escaped};
+use faultline_picture::svg::TOKENS;
 use faultline_scenario::link::Link;
 use faultline_scenario::run::Run;
 use faultline_text::Text;
+use faultline_text::markup::escaped;
 use maud::{Markup, PreEscaped};
 use roxmltree::{Document, Node};
 
@@ -233,10 +234,10 @@ mod tests {
 </svg>
 "##;
         let expected = concat!(
-            r##"<svg class="paper" fill="none"><title>a > b </title><style>@media (prefers-color-scheme:dark){"##,
+            r##"<svg class="paper" fill="none"><title>a &gt; b </title><style>@media (prefers-color-scheme:dark){"##,
             r##"[fill="#F5F7F8"]{fill:#0F161B}[fill="#14212B"]{fill:#E4EBEF}"##,
             r##"[stroke="#14212B"]{stroke:#E4EBEF}}</style><path stroke="#14212B" stroke-width="4" d="M0 0l1 1"/>"##,
-            r##"<text fill="#F5F7F8" x="1"> a="b" > c</text>"##,
+            r##"<text fill="#F5F7F8" x="1"> a="b" &gt; c</text>"##,
             r##"<text fill="#14212B" text-anchor="end" x="1">&lt;</text></svg>"##,
         );
         assert_eq!(minify(exported, Target::File), expected);
@@ -257,7 +258,7 @@ mod tests {
     #[test]
     fn inline_pictures_keep_their_classes_and_the_quotes_that_html_needs() {
         let picture = r#"<svg x="-1.5" id=""><path class="a b" d="z"/><text y="2">x="1" > &lt;</text></svg>"#;
-        let expected = r#"<svg x=-1.5 id=""><path class="a b" d=z /><text y=2>x="1" > &lt;</text></svg>"#;
+        let expected = r#"<svg x=-1.5 id=""><path class="a b" d=z /><text y=2>x="1" &gt; &lt;</text></svg>"#;
         assert_eq!(inline(picture).0, expected);
     }
 

@@ -4,9 +4,10 @@ use crate::SESSIONS_MAX;
 use crate::answer::{Answer, Run};
 use crate::choices::{Choices, Date};
 use crate::error::Error;
-use crate::link::{escaped, pairs, unescaped};
 use crate::schedule::Schedule;
 use faultline_database::{Engine, Isolation};
+use faultline_link::packing::{escaped, unescaped};
+use faultline_link::parsing::InputSlice;
 use faultline_text::{Text, say};
 use std::fmt;
 
@@ -52,8 +53,8 @@ impl Options {
     /// Reads `engine=mysql&isolation=repeatable-read`.
     pub fn parse(query: &str) -> Result<Options, Error> {
         let mut options = Options::default();
-        for (key, value) in pairs(query) {
-            options.set(key, &unescaped(value))?;
+        for pair in faultline_link::pairs(InputSlice::of(query)) {
+            options.set(pair.key.text(), &unescaped(pair.value.text()))?;
         }
         Ok(options)
     }

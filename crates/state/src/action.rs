@@ -8,7 +8,7 @@ use super::{PlayerState, Section, Speed, Theme, Unfolded, live, presenting, sche
 use faultline_picture::axis::Scale;
 use faultline_protocol::{Protocol, Value};
 use faultline_scenario::assumed::Assumed;
-use faultline_scenario::link::Diagram;
+use faultline_scenario::link::Picture;
 use faultline_scenario::run::{Run, Scene};
 use faultline_shop::Design;
 use faultline_sim::fault::Fault;
@@ -72,7 +72,7 @@ pub enum Action {
     /// Compares the run with an earlier one.
     CompareEarlier(Shared<Run>),
     /// Switches to another picture of the run.
-    Picture(Diagram),
+    Picture(Picture),
     /// Playback and input in Live.
     Live(live::Command),
     /// Opens the fold of these events among the steps; `None` closes all.

@@ -4,7 +4,7 @@ use crate::selection::Target;
 use crate::shared::Shared;
 use crate::{PlayerState, Route, Section, State, figure};
 use faultline_figure::kind::Wanted;
-use faultline_scenario::link::Diagram;
+use faultline_scenario::link::Picture;
 use faultline_scenario::outline::{Outline, Row, RowKind};
 use faultline_scenario::run::Run;
 use faultline_sim::trace::EventIndex;
@@ -15,23 +15,23 @@ const TARGETS_MAX: usize = 4;
 
 impl State {
     /// The picture on the screen.
-    pub fn diagram(&self) -> Diagram {
+    pub fn diagram(&self) -> Picture {
         let player = &self.player;
         if self.route == Route::Front {
-            return Diagram::Live;
+            return Picture::Live;
         }
         // The list of next events needs the messages in flight.
         if self.route != Route::Scenario || player.choosing.is_some() {
-            return Diagram::Timeline;
+            return Picture::Timeline;
         }
-        self.chosen_diagram()
+        self.chosen_picture()
     }
 
     /// The picture that a link to this run names.
-    pub fn chosen_diagram(&self) -> Diagram {
+    pub fn chosen_picture(&self) -> Picture {
         let player = &self.player;
         if player.saved_run.as_ref().is_some_and(|saved| saved.is_compared) {
-            return Diagram::Pair;
+            return Picture::Pair;
         }
 
         let wanted = Wanted { named: self.picture, reveals: self.frame.reveals, is_published: self.frame.embedded };
@@ -47,13 +47,13 @@ impl State {
 
     /// Whether a host switches between this run and another. The ending is then the point, and no secret.
     pub fn is_one_of_two(&self) -> bool {
-        self.frame.only.is_some() && self.picture == Some(Diagram::Steps) && self.player.compared.is_some()
+        self.frame.only.is_some() && self.picture == Some(Picture::Steps) && self.player.compared.is_some()
     }
 
     /// Whether the figure is as tall as it needs, and the page scrolls. Frames, slides and a search's result fix its height.
     pub fn is_figure_whole(&self) -> bool {
         let is_boxed = self.frame.embedded || self.stage.is_some() || self.default_search().is_some();
-        !is_boxed && matches!(self.diagram(), Diagram::Steps | Diagram::Pair | Diagram::Subject)
+        !is_boxed && matches!(self.diagram(), Picture::Steps | Picture::Pair | Picture::Subject)
     }
 
     /// Whether the page is laid out for reading: a whole figure, with its title and a few actions beside it.
@@ -65,22 +65,22 @@ impl State {
     }
 
     /// Sets the picture for runs whose links name none.
-    pub fn prefer(&mut self, picture: Option<Diagram>) {
+    pub fn prefer(&mut self, picture: Option<Picture>) {
         self.preferred_picture = picture;
         self.follow_picture();
     }
 
     /// Live plays as soon as it is shown. It is paced differently, so leaving it pauses.
-    pub(crate) fn switch_to(&mut self, picture: Diagram) {
+    pub(crate) fn switch_to(&mut self, picture: Picture) {
         let player = &mut self.player;
         let is_resting = !player.touched && !player.playing;
         player.leave();
-        player.history.is_demonstration &= picture == Diagram::Live;
+        player.history.is_demonstration &= picture == Picture::Live;
         player.choosing = None;
         if player.is_live() {
             player.pause();
         }
-        if picture != Diagram::Pair {
+        if picture != Picture::Pair {
             player.section = player.section.filter(|section| *section != Section::Compare);
             if let Some(saved) = &player.saved_run {
                 player.saved_run = Some(saved.comparing(false));
@@ -108,16 +108,16 @@ impl State {
 
     /// What switching to a picture says about other runs. Going back to the one that suits this run clears the preference,
     /// and so does a look at its subject. Playing with a system says nothing, nor does a comparison.
-    pub fn preference(&self, picture: Diagram) -> Option<Diagram> {
-        if [picture, self.player.suited_picture].contains(&Diagram::Live) || picture == Diagram::Pair {
+    pub fn preference(&self, picture: Picture) -> Option<Picture> {
+        if [picture, self.player.suited_picture].contains(&Picture::Live) || picture == Picture::Pair {
             return self.preferred_picture;
         }
-        Some(picture).filter(|picture| ![self.player.suited_picture, Diagram::Subject].contains(picture))
+        Some(picture).filter(|picture| ![self.player.suited_picture, Picture::Subject].contains(picture))
     }
 
     /// Comparisons and the list of next events replace Live for as long as they last.
     pub(crate) fn follow_live(&mut self) {
-        if (self.diagram() == Diagram::Live) != self.player.is_live() {
+        if (self.diagram() == Picture::Live) != self.player.is_live() {
             self.follow_picture();
         }
     }
@@ -128,7 +128,7 @@ impl State {
         self.player.picture = self.diagram();
         // An embed that has shown Live keeps its height, and a switch that leads back.
         if self.frame.embedded && self.player.is_live() {
-            self.player.suited_picture = Diagram::Live;
+            self.player.suited_picture = Picture::Live;
         }
         if self.player.is_sandbox() {
             self.player.rescale(self.player.axis.scale());
@@ -141,8 +141,8 @@ impl State {
     /// The events at which stepping and playback stop, in ascending order.
     pub fn stops(&self) -> &[EventIndex] {
         match self.diagram() {
-            Diagram::Live if self.player.is_sandbox() => &[],
-            Diagram::Timeline | Diagram::Live => &self.player.run.story().steps,
+            Picture::Live if self.player.is_sandbox() => &[],
+            Picture::Timeline | Picture::Live => &self.player.run.story().steps,
             _ => &self.player.outline().steps,
         }
     }
@@ -183,8 +183,8 @@ impl PlayerState {
     /// Where the run opens, and where its playback ends.
     pub fn resting_event(&self) -> EventIndex {
         match self.picture {
-            Diagram::Live if self.is_sandbox() => self.plays_from(),
-            Diagram::Timeline | Diagram::Live => self.run.story().decisive,
+            Picture::Live if self.is_sandbox() => self.plays_from(),
+            Picture::Timeline | Picture::Live => self.run.story().decisive,
             picture => self.run.outline().opening_event(&self.run, picture),
         }
     }

@@ -1,7 +1,7 @@
 //! Commands from an embed's host page.
 
 use super::{Route, State, Theme, address, words};
-use faultline_scenario::link::{Diagram, Link, Position, Range};
+use faultline_scenario::link::{Link, Picture, Position, Range};
 use faultline_sim::trace::EventIndex;
 
 /// A command from the host page.
@@ -51,7 +51,7 @@ impl State {
                 self.player.touch();
                 self.player.playing = false;
                 self.player.glide(*event);
-                if self.frame.only.is_some() && self.diagram() == Diagram::Steps {
+                if self.frame.only.is_some() && self.diagram() == Picture::Steps {
                     self.player.narrate();
                 }
             }

@@ -8,7 +8,7 @@ use crate::shared::Shared;
 use crate::{Action, PlayerState, ScenarioEdit, State, partial_run, resolved, words};
 use faultline_figure::edits::{FigureEdit, stored_after};
 use faultline_scenario::figure_edits::{Runs, encoding};
-use faultline_scenario::link::Diagram;
+use faultline_scenario::link::Picture;
 use faultline_scenario::outline::RowKind;
 use faultline_scenario::run::Run;
 use faultline_text::Text;
@@ -79,7 +79,7 @@ pub fn pairing(player: &PlayerState) -> Option<Action> {
     let has_fix = player.compared.is_some() || player.run.origin().is_some_and(|origin| !fails(origin));
     match (fails(&player.run) && !has_fix).then(fixed).flatten() {
         Some(run) => Some(Action::CompareEarlier(run)),
-        None => player.other_run().map(|_| Action::Picture(Diagram::Pair)),
+        None => player.other_run().map(|_| Action::Picture(Picture::Pair)),
     }
 }
 
@@ -93,7 +93,7 @@ pub fn fails(run: &Run) -> bool {
 pub(crate) fn replace(state: &mut State, encoded: Option<Arc<str>>) {
     // While a search is open, the address is that of its design, and would not hold the edits of a counterexample.
     if state.player.saved_run.is_some() || !state.player.kept.is_empty() {
-        state.picture = Some(state.chosen_diagram());
+        state.picture = Some(state.chosen_picture());
         saved_run::keep(state);
         state.inquiry = None;
     }

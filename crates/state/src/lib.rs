@@ -54,10 +54,10 @@ pub use player::{PlayerState, Speed};
 
 use exploring::inquiry::Inquiry;
 use faultline_figure::talk::Talk;
+use faultline_link::parsing::ParseError;
 use faultline_protocol::ScenarioSpec;
 use faultline_protocol::comparison::Comparison;
-use faultline_scenario::link::{Diagram, Picture};
-use faultline_scenario::parsing::ParseError;
+use faultline_scenario::link::{Only, Picture};
 use faultline_scenario::run::Run;
 use faultline_shop::Design;
 use faultline_text::{Language, Text};
@@ -79,22 +79,11 @@ pub enum Route {
     /// A design of the shop under a load.
     Shop(Shared<Design>),
     /// The history checker, with the history packed in the URL; empty for an uploaded file.
-    /// The SQL page shares this variant: see [`Route::sql_query`].
     History(Rc<str>),
+    /// The SQL page, with its link. The page reads that itself, which keeps the code out of the initial load.
+    Sql(Rc<str>),
     /// An invalid link: its URL fragment and the parse error.
     InvalidLink { text: Rc<str>, problem: Rc<ParseError> },
-}
-
-// A new variant would break exhaustive matches on this released enum. A packed history never contains a `?`.
-impl Route {
-    fn sql(query: &str) -> Route {
-        Route::History(["?", query].concat().into())
-    }
-
-    /// The query of the link, if this is the SQL page.
-    pub fn sql_query(&self) -> Option<&str> {
-        if let Route::History(text) = self { text.strip_prefix('?') } else { None }
-    }
 }
 
 /// The colour theme.
@@ -118,7 +107,7 @@ pub struct Frame {
     /// Loops playback.
     pub repeats: bool,
     /// Shows only this picture.
-    pub only: Option<Picture>,
+    pub only: Option<Only>,
     /// Opens on the first step, and shows each further one only when the reader asks for it.
     pub reveals: bool,
     /// See [`LESSON`](faultline_scenario::link::LESSON).
@@ -129,12 +118,8 @@ pub struct Frame {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Section {
     Events,
-    /// The message flow, when another picture takes its place.
-    Messages,
     Faults,
     Parameters,
-    /// A link that names it opens Live.
-    Topology,
     Charts,
     Explore,
     Compare,
@@ -142,12 +127,10 @@ pub enum Section {
 }
 
 impl Section {
-    pub const ALL: [Section; 9] = [
+    pub const ALL: [Section; 7] = [
         Section::Events,
-        Section::Messages,
         Section::Faults,
         Section::Parameters,
-        Section::Topology,
         Section::Charts,
         Section::Explore,
         Section::Compare,
@@ -160,7 +143,6 @@ impl Section {
         let is_sandbox = run.scenario.values.is_sandbox();
         Section::ALL.into_iter().filter(move |section| match section {
             Section::Charts => has_charts,
-            Section::Topology => false,
             // These need a workload, and a sandbox has only the requests that the user happens to have sent.
             Section::Explore | Section::Compare => !is_sandbox,
             _ => true,
@@ -176,10 +158,8 @@ impl Section {
     pub fn key(self) -> &'static str {
         match self {
             Section::Events => "events",
-            Section::Messages => "messages",
             Section::Faults => "faults",
             Section::Parameters => "parameters",
-            Section::Topology => "topology",
             Section::Charts => "charts",
             Section::Explore => "explore",
             Section::Compare => "compare",
@@ -190,10 +170,8 @@ impl Section {
     pub fn title(self) -> Text {
         match self {
             Section::Events => words::EVENTS,
-            Section::Messages => words::FLOW,
             Section::Faults => words::FAULTS,
             Section::Parameters => words::PARAMETERS,
-            Section::Topology => words::TOPOLOGY,
             Section::Charts => words::CHARTS,
             Section::Explore => words::EXPLORE,
             Section::Compare => words::COMPARE,
@@ -233,9 +211,9 @@ pub struct State {
     pub theme: Theme,
     pub frame: Frame,
     /// The picture that the link names, or that the user has switched to since.
-    pub picture: Option<Diagram>,
+    pub picture: Option<Picture>,
     /// The picture for links that name none, once the user has chosen one.
-    pub preferred_picture: Option<Diagram>,
+    pub preferred_picture: Option<Picture>,
     /// The route.
     pub route: Route,
     /// The player state. The front page has one too.

@@ -10,7 +10,7 @@ use faultline_picture::axis::{Axis, Scale};
 use faultline_picture::thumbnail::Thumbnail;
 use faultline_protocol::Protocol;
 use faultline_scenario::Scenario;
-use faultline_scenario::link::{self, Diagram, Position};
+use faultline_scenario::link::{self, Picture, Position};
 use faultline_scenario::next::Before;
 use faultline_scenario::outline::Outline;
 use faultline_scenario::replay::Replay;
@@ -69,9 +69,9 @@ pub struct PlayerState {
     pub run: Shared<Run>,
     pub axis: Shared<Axis>,
     /// The picture that suits the run as it was opened. An edit does not switch pictures.
-    pub suited_picture: Diagram,
+    pub suited_picture: Picture,
     /// The picture on the screen, which decides where it rests.
-    pub picture: Diagram,
+    pub picture: Picture,
     /// Where Live goes on after Steps has explained a failure.
     pub explained_at: Option<EventIndex>,
     /// The run's outline, if the user has opened a fold or a host page has added rows.
@@ -139,7 +139,7 @@ impl PlayerState {
     pub fn open(scenario: Scenario, scenario_spec: Option<ScenarioHandle>) -> PlayerState {
         let run = partial_run::begin(scenario.clone());
         let is_sandbox = scenario.values.is_sandbox();
-        let picture = if is_sandbox { Diagram::Live } else { Diagram::Timeline };
+        let picture = if is_sandbox { Picture::Live } else { Picture::Timeline };
         // A sandbox has no question and no answer.
         let scenario_spec = scenario_spec.filter(|_| !is_sandbox);
         PlayerState {
@@ -147,7 +147,7 @@ impl PlayerState {
             as_written: scenario_spec.is_some(),
             author: Shared::new(scenario),
             axis: own_axis(&run, Scale::Folded, picture),
-            suited_picture: if is_sandbox { Diagram::Live } else { Diagram::Steps },
+            suited_picture: if is_sandbox { Picture::Live } else { Picture::Steps },
             picture,
             explained_at: None,
             unfolded: None,
@@ -199,7 +199,7 @@ impl PlayerState {
     pub fn title(&self) -> Text {
         // Only the user's title depends on the picture, and a pair's other run takes a simulation.
         let has_edits = self.run.scenario.values.figure_edits().is_some();
-        resolved::with_picture(self, if has_edits { self.picture } else { Diagram::Steps }).title()
+        resolved::with_picture(self, if has_edits { self.picture } else { Picture::Steps }).title()
     }
 
     /// Moves the playhead and updates the scene.
@@ -379,7 +379,7 @@ impl PlayerState {
 }
 
 /// Live uses no axis, and in a sandbox one would cost a replay of the whole run at every click.
-fn own_axis(run: &Run, scale: Scale, picture: Diagram) -> Shared<Axis> {
-    let is_unused = picture == Diagram::Live && run.scenario.values.is_sandbox();
+fn own_axis(run: &Run, scale: Scale, picture: Picture) -> Shared<Axis> {
+    let is_unused = picture == Picture::Live && run.scenario.values.is_sandbox();
     Shared::new(if is_unused { Axis::through([], run.topology.base_latency, scale) } else { Axis::of(run, scale) })
 }

@@ -2,7 +2,7 @@
 
 use super::{State, address};
 use faultline_figure::talk::Talk;
-use faultline_scenario::link::{Diagram, Link};
+use faultline_scenario::link::{Link, Picture};
 use faultline_sim::trace::EventIndex;
 use std::rc::Rc;
 
@@ -61,7 +61,7 @@ fn previous(state: &State, from: EventIndex, event: EventIndex) -> Option<EventI
 
 /// Only the timeline is stepped through here. Live plays, and the steps of any other slide follow from its layout.
 fn stops(state: &State) -> &[EventIndex] {
-    if state.diagram() == Diagram::Timeline { &state.player.run.story().steps } else { &[] }
+    if state.diagram() == Picture::Timeline { &state.player.run.story().steps } else { &[] }
 }
 
 /// Applies the command.

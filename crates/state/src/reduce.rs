@@ -13,7 +13,7 @@ use super::{
 };
 use faultline_picture::thumbnail::Thumbnail;
 use faultline_scenario::Scenario;
-use faultline_scenario::link::Diagram;
+use faultline_scenario::link::Picture;
 use faultline_scenario::run::Run;
 use faultline_sim::trace::EventIndex;
 use faultline_text::Text;
@@ -254,7 +254,7 @@ impl State {
     /// Shows the pair, with the measures below it. Without a run to compare with, the run is alone again.
     fn show_comparison(&mut self) {
         let is_paired = self.player.compared.is_some();
-        self.picture = if is_paired { Some(Diagram::Pair) } else { self.picture.filter(|it| *it != Diagram::Pair) };
+        self.picture = if is_paired { Some(Picture::Pair) } else { self.picture.filter(|it| *it != Picture::Pair) };
         self.player.section = Some(Section::Compare);
         self.follow_picture();
     }

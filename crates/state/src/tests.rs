@@ -9,7 +9,7 @@ use super::selection::Target;
 use super::verdict::PropertyStatus;
 use super::*;
 use faultline_protocol::Value;
-use faultline_scenario::link::Diagram;
+use faultline_scenario::link::Picture;
 use faultline_scenario::notation::Notation;
 use faultline_scenario::side_by_side::are_comparable;
 use faultline_sim::fault::InjectionPoint;
@@ -223,10 +223,10 @@ fn an_edited_run_has_a_pair_that_its_link_keeps() {
     let fixed = after(&opened, Action::Change(ScenarioEdit::Set("fencing", Value::Choice("on"))));
     assert!(!opened.player.has_pair() && fixed.player.has_pair());
 
-    let paired = after(&fixed, Action::Picture(Diagram::Pair));
+    let paired = after(&fixed, Action::Picture(Picture::Pair));
     assert_eq!(paired.preferred_picture, None);
     let reopened = page(&address::of(&paired));
-    assert_eq!(reopened.diagram(), Diagram::Pair);
+    assert_eq!(reopened.diagram(), Picture::Pair);
     assert!(reopened.player.other_run().unwrap().scenario == opened.player.run.scenario);
 }
 
@@ -234,12 +234,12 @@ fn an_edited_run_has_a_pair_that_its_link_keeps() {
 fn a_comparison_opens_as_a_pair_until_another_picture_is_chosen() {
     for link in ["1/2pc-coordinator-dies?compare=3pc", "1/2pc-all-yes?view=compare&beside=2pc-one-no&picture=steps"] {
         let opened = page(link);
-        assert_eq!((opened.diagram(), opened.player.section), (Diagram::Pair, Some(Section::Compare)));
+        assert_eq!((opened.diagram(), opened.player.section), (Picture::Pair, Some(Section::Compare)));
 
-        let alone = after(&opened, Action::Picture(Diagram::Steps));
-        assert_eq!(page(&address::of(&alone)).diagram(), Diagram::Steps);
+        let alone = after(&opened, Action::Picture(Picture::Steps));
+        assert_eq!(page(&address::of(&alone)).diagram(), Picture::Steps);
     }
-    assert_eq!(page("1/2pc-all-yes?picture=pair").diagram(), Diagram::Steps);
+    assert_eq!(page("1/2pc-all-yes?picture=pair").diagram(), Picture::Steps);
 }
 
 #[test]
@@ -317,9 +317,10 @@ fn a_setting_is_disabled_if_it_has_no_effect_or_no_other_value() {
         let parameter = scenario.protocol.parameters().iter().find(|parameter| parameter.key == key).expect(key);
         edit::why_disabled(&scenario, parameter).is_some()
     };
-    assert!(disabled("1/idempotent-request", "lease") && !disabled("1/idempotent-request?way=lease", "lease"));
+    assert!(disabled("1/idempotent-request", "lease") && !disabled("1/idempotent-request?strategy=lease", "lease"));
     assert!(
-        disabled("1/idempotent-request?way=memory", "on-timeout") && !disabled("1/idempotent-request", "on-timeout")
+        disabled("1/idempotent-request?strategy=memory", "on-timeout")
+            && !disabled("1/idempotent-request", "on-timeout")
     );
 }
 
@@ -382,7 +383,7 @@ fn a_bare_frame_stays_bare_and_reports_links_to_the_whole_page() {
     let load = Action::Obey(Rc::new(Order::Load("1/3pc-all-yes".to_owned())));
     let led = after(&frame("1/2pc-all-yes?embed=1&only=panel"), load);
     let led = after(&led, Action::Obey(Rc::new(Order::SeekEvent(2))));
-    assert_eq!((led.frame.only, led.player.cursor), (Some(Picture::Panel), 2));
+    assert_eq!((led.frame.only, led.player.cursor), (Some(Only::Panel), 2));
     assert_eq!(address::here(&led), "1/3pc-all-yes?t=0ms*3");
     assert_eq!(page("1/2pc-all-yes?only=panel").frame.only, None);
 }

@@ -1,6 +1,7 @@
 //! English and Chinese text in one value, so that a missing translation does not compile.
 
 pub mod id;
+pub mod markup;
 
 use serde::{Deserialize, Serialize};
 use std::borrow::Cow;

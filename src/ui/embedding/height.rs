@@ -7,7 +7,7 @@ use crate::ui::views::Breakpoint;
 use faultline_picture::Orientation;
 use faultline_picture::flow::Layout;
 use faultline_picture::steps::stage;
-use faultline_scenario::link::Diagram;
+use faultline_scenario::link::Picture;
 use faultline_state::State;
 
 /// An open section gets two parts of the height, and the stage three (static/run.css).
@@ -26,9 +26,9 @@ fn limited(state: &State, height: u32) -> u32 {
 }
 
 fn of_picture(state: &State, orientation: Orientation, width: f64) -> f64 {
-    match state.chosen_diagram() {
-        Diagram::Timeline => Layout::height(&state.player.run, orientation, width),
-        Diagram::Pair => state
+    match state.chosen_picture() {
+        Picture::Timeline => Layout::height(&state.player.run, orientation, width),
+        Picture::Pair => state
             .player
             .other_run()
             .map_or(0.0, |other| stage::pair_height(&state.player.run, other, width - SCROLLBAR_PX, state.language)),
@@ -45,7 +45,7 @@ pub fn measured(state: &State) -> Option<u32> {
 
     let flow = environment::element(FLOW_ID).filter(|flow| flow.client_width() > 0)?;
     let is_phone = environment::breakpoint(true) == Breakpoint::Phone;
-    if state.player.suited_picture == Diagram::Live {
+    if state.player.suited_picture == Picture::Live {
         return Some(if is_phone { LIVE_PX.1 } else { LIVE_PX.0 });
     }
 
@@ -64,7 +64,7 @@ pub fn estimated(state: &State, has_section: bool) -> u32 {
     const CONTROLS_PX: f64 = 108.0;
     const LISTING_PX: f64 = 34.0;
     const NOTICE_PX: f64 = 28.0;
-    if state.player.is_sandbox() || state.chosen_diagram() == Diagram::Live {
+    if state.player.is_sandbox() || state.chosen_picture() == Picture::Live {
         return LIVE_PX.1;
     }
 

@@ -20,6 +20,7 @@ use faultline_scenario::Scenario;
 use faultline_scenario::link::Range;
 use faultline_scenario::live::violations;
 use faultline_scenario::run::{PropertyVerdict, Run};
+use faultline_state::Route;
 use faultline_state::embedding::{Order, has_played};
 use faultline_state::live::words::STOP_FRAME;
 use faultline_state::shared::Shared;
@@ -133,7 +134,7 @@ impl Embedding {
 
     /// Reports the height for a new run, and whenever its picture changes size.
     fn observe(&mut self, app: &AppContext) {
-        let run = app.state.route.sql_query().is_none().then(|| app.state.player.run.clone());
+        let run = (!matches!(app.state.route, Route::Sql(_))).then(|| app.state.player.run.clone());
         if self.observed.as_ref().is_some_and(|(observed, observer)| *observed == run && observer.is_some()) {
             return;
         }
@@ -166,7 +167,7 @@ impl Host {
         }
         let link = address::here(state);
         let scenario = &player.run.scenario;
-        let is_sql = state.route.sql_query().is_some();
+        let is_sql = matches!(state.route, Route::Sql(_));
         // A sandbox moves its horizon by itself, which is no edit.
         if let Some(reported) = self.reported.scenario.as_mut().filter(|_| player.is_sandbox()) {
             reported.until = scenario.until;

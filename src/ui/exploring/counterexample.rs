@@ -5,7 +5,7 @@ use crate::ui::context::{AppContext, AppProps};
 use crate::ui::environment;
 use crate::ui::faults::targets::FLOW_ID;
 use crate::ui::icon::{self, icon};
-use faultline_scenario::link::Diagram;
+use faultline_scenario::link::Picture;
 use faultline_sim::trace::EventIndex;
 use faultline_state::Action;
 use faultline_state::exploring::command::Command;
@@ -45,7 +45,7 @@ pub fn Cause(AppProps { app }: &AppProps) -> Html {
 /// They replace the fault chips and the suggestions.
 #[component]
 pub fn CounterexampleActions(AppProps { app }: &AppProps) -> Html {
-    let is_compared = app.state.diagram() == Diagram::Pair;
+    let is_compared = app.state.diagram() == Picture::Pair;
     let compare = app.dispatcher.on(move |_: MouseEvent| Action::Explore(Command::Compare(!is_compared)));
     let end_with = |command: Command| {
         app.dispatcher.on(move |_: MouseEvent| {

@@ -21,7 +21,7 @@ use faultline_export::framed::{ImageFrame, WIDTH_PX};
 use faultline_figure::draft::Draft;
 use faultline_figure::review::{self, OldName};
 use faultline_picture::layout::{Frame, Layout};
-use faultline_scenario::link::Diagram;
+use faultline_scenario::link::Picture;
 use faultline_state::{resolved, words};
 use faultline_text::Text;
 use yew::prelude::*;
@@ -86,7 +86,7 @@ pub fn Editor(AppProps { app }: &AppProps) -> Html {
 
     let request = outputs.request();
     let address = request.as_ref().map(|request| request.address()).unwrap_or_default();
-    let picture = app.state.chosen_diagram();
+    let picture = app.state.chosen_picture();
     let key = (player.run.clone(), player.compared.clone(), picture, settings.image, address, app.language());
     let drawn = use_memo(key, |(.., image, address, _)| Drawn::of(app, *image, address));
 
@@ -95,7 +95,7 @@ pub fn Editor(AppProps { app }: &AppProps) -> Html {
 
     let unapplied = drawn.draft.as_ref().map_or(&[][..], |draft| &draft.unapplied);
     let to_review = unapplied.len() + drawn.old_names.len();
-    let has_rows = matches!(picture, Diagram::Steps | Diagram::Pair);
+    let has_rows = matches!(picture, Picture::Steps | Picture::Pair);
     let laid_out = drawn.layout.as_ref().zip(drawn.draft.as_ref());
     let form = selected.as_ref().zip(drawn.draft.as_ref()).and_then(|(it, draft)| forms::selected(&editing, draft, it));
     let on_press = Callback::from({

@@ -7,7 +7,7 @@ use crate::ui::sharing::options::{self, REVEAL};
 use crate::ui::sharing::settings::Settings;
 use faultline_figure::edits::FigureEdit;
 use faultline_protocol::annotation::{Annotation, Extra};
-use faultline_scenario::link::Diagram;
+use faultline_scenario::link::Picture;
 use faultline_state::{Action, PlayerState, ScenarioEdit, figure, words};
 use faultline_text::Text;
 use web_sys::HtmlInputElement;
@@ -20,9 +20,9 @@ fn checkbox(app: &AppContext, id: String, name: &Text, checked: bool, onchange: 
 /// The switches that apply to the picture, or else the way to the steps.
 pub(super) fn picture(editing: &Editing, has_band: bool) -> Html {
     let app = &editing.app;
-    if !matches!(app.state.chosen_diagram(), Diagram::Steps | Diagram::Pair) {
+    if !matches!(app.state.chosen_picture(), Picture::Steps | Picture::Pair) {
         let handler = editing.clone();
-        let onclick = move |_: MouseEvent| handler.then(Action::Picture(Diagram::Steps));
+        let onclick = move |_: MouseEvent| handler.then(Action::Picture(Picture::Steps));
         let name = app.text(&Text::new("Switch to the steps", "切换到步骤视图"));
         return html! { <p><button class="button" id="figure-steps" {onclick}>{ name }</button></p> };
     }
@@ -64,11 +64,11 @@ fn pair(editing: &Editing) -> Option<Html> {
     } else {
         Text::new("Beside the run before the change", "与改动前的运行并排")
     };
-    let is_pair = app.state.chosen_diagram() == Diagram::Pair;
+    let is_pair = app.state.chosen_picture() == Picture::Pair;
     let handler = editing.clone();
     let onchange = move |_: Event| {
         let state = handler.committed();
-        let action = if is_pair { Some(Action::Picture(Diagram::Steps)) } else { figure::pairing(&state.player) };
+        let action = if is_pair { Some(Action::Picture(Picture::Steps)) } else { figure::pairing(&state.player) };
         if let Some(action) = action {
             handler.then(action);
         }
@@ -78,7 +78,7 @@ fn pair(editing: &Editing) -> Option<Html> {
 
 /// Only an embed of rows can be revealed.
 pub(super) fn reveal(app: &AppContext, settings: &UseStateHandle<Settings>) -> Option<Html> {
-    if app.state.player.is_sandbox() || !matches!(app.state.chosen_diagram(), Diagram::Steps | Diagram::Pair) {
+    if app.state.player.is_sandbox() || !matches!(app.state.chosen_picture(), Picture::Steps | Picture::Pair) {
         return None;
     }
     let onchange = options::choose(settings, |settings, _: Event| settings.reveals ^= true);

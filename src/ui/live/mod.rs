@@ -27,7 +27,7 @@ use super::faults::targets::FLOW_ID;
 use super::resize::ResizeListener;
 use canvas::Canvas;
 use faultline_picture::live::Key;
-use faultline_scenario::link::Diagram;
+use faultline_scenario::link::Picture;
 use faultline_scenario::live::{Guide, Input};
 use faultline_sim::trace::NodeId;
 use faultline_state::Action;
@@ -128,7 +128,7 @@ impl Component for Live {
         let state = &context.props().app.state;
         let mut playback = Playback::new(&state.player);
         if let Some(guide) = LEFT_TRY.take()
-            && state.picture == Some(Diagram::Live)
+            && state.picture == Some(Picture::Live)
         {
             playback.return_to(guide);
         }

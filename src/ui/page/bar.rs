@@ -72,7 +72,7 @@ fn menu(app: &AppContext) -> Html {
 fn link(app: &AppContext, Entry { name, target }: &Entry) -> Html {
     let Some(href) = href(*target, app.language()) else { return Html::default() };
     let current = match &app.state.route {
-        place if place.sql_query().is_some() => Some(SQL.target),
+        Route::Sql(_) => Some(SQL.target),
         Route::History(_) => Some(HISTORY.target),
         _ => None,
     };

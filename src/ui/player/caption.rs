@@ -2,7 +2,7 @@
 
 use crate::ui::context::{AppContext, AppProps};
 use faultline_picture::text_metrics::is_long;
-use faultline_scenario::link::Diagram;
+use faultline_scenario::link::Picture;
 use faultline_scenario::run::Run;
 use faultline_scenario::words::instant;
 use faultline_sim::trace::EventIndex;
@@ -27,7 +27,7 @@ fn Caption(AppProps { app }: &AppProps) -> Html {
     };
     *read = Some((player.run.clone(), scene.clone()));
 
-    let verdict = (app.state.diagram() == Diagram::Steps).then(|| lone_verdict(&player.run, scene.event)).flatten();
+    let verdict = (app.state.diagram() == Picture::Steps).then(|| lone_verdict(&player.run, scene.event)).flatten();
     let sentence = app.text(verdict.unwrap_or(&scene.narration));
     let long = is_long(&sentence).then_some("long");
     html! {

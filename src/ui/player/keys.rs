@@ -4,7 +4,7 @@ use crate::ui::context::{AppContext, Dispatcher};
 use crate::ui::faults::targets;
 use crate::ui::presenting::present;
 use crate::ui::views::steps::point_at_playhead;
-use faultline_scenario::link::Diagram;
+use faultline_scenario::link::Picture;
 use faultline_state::{Action, Move};
 use web_sys::Element;
 use yew::prelude::*;
@@ -19,7 +19,7 @@ pub fn on_flow(app: &AppContext) -> Callback<KeyboardEvent> {
             return;
         }
         let player = &app.state.player;
-        let has_steps = app.state.diagram() != Diagram::Timeline;
+        let has_steps = app.state.diagram() != Picture::Timeline;
         let action = match (event.key().as_str(), event.shift_key()) {
             ("ArrowDown" | "ArrowRight", _) if has_steps => Action::Move(Move::NextKeyEvent),
             ("ArrowUp" | "ArrowLeft", _) if has_steps => Action::Move(Move::PreviousKeyEvent),

@@ -13,7 +13,7 @@ use super::playhead::Playhead;
 use super::{environment, scheduler};
 use faultline_picture::axis::Axis;
 use faultline_picture::pace::{px_per_second, rest_ms};
-use faultline_scenario::link::Diagram;
+use faultline_scenario::link::Picture;
 use faultline_scenario::run::{Run, Scene};
 use faultline_sim::trace::EventIndex;
 use faultline_state::Action;
@@ -148,7 +148,7 @@ pub fn use_player(app: &AppContext) {
         let language = app.language();
         let behind = player.behind;
         let next_stop = is_playing.then(|| app.state.next_stop()).flatten();
-        let jumps = app.state.diagram() != Diagram::Timeline;
+        let jumps = app.state.diagram() != Picture::Timeline;
         let last = player.stops_at();
         let fresh = PlayerInput { run, axis, scene, behind, cursor, next_stop, jumps, last, speed, language };
         let slot = use_mut_ref(|| None::<Rc<RefCell<PlayerInput>>>);

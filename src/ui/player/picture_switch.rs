@@ -4,7 +4,7 @@ use crate::ui::context::{AppContext, AppProps};
 use crate::ui::environment;
 use crate::ui::icon::{self, icon};
 use faultline_picture::panel::Topic;
-use faultline_scenario::link::Diagram;
+use faultline_scenario::link::Picture;
 use faultline_state::Action;
 use faultline_state::live::words::LIVE;
 use faultline_text::Text;
@@ -20,8 +20,8 @@ fn PictureSwitch(AppProps { app }: &AppProps) -> Html {
     let topic =
         use_memo(app.state.player.run.clone(), |run| (!run.scenario.values.is_sandbox()).then(|| Topic::of(run)));
     let shown = app.state.diagram();
-    let has_pair = shown == Diagram::Pair || app.state.player.has_pair();
-    let button = |(picture, name, sign): (Diagram, Text, &'static str)| {
+    let has_pair = shown == Picture::Pair || app.state.player.has_pair();
+    let button = |(picture, name, sign): (Picture, Text, &'static str)| {
         let preference = app.state.preference(picture);
         let onclick = app.dispatcher.on(move |_: MouseEvent| {
             environment::remember_picture(preference);
@@ -36,11 +36,11 @@ fn PictureSwitch(AppProps { app }: &AppProps) -> Html {
     };
 
     let pictures = [
-        Some((Diagram::Steps, Text::new("Steps", "步骤"), icon::STEPS)),
-        Some((Diagram::Live, LIVE, icon::LIVE)),
-        topic.map(|topic| (Diagram::Subject, topic.name(), icon::SUBJECT)),
-        Some((Diagram::Timeline, Text::new("Timeline", "时间线"), icon::TIMELINE)),
-        has_pair.then_some((Diagram::Pair, Text::new("Pair", "对比"), icon::PAIR)),
+        Some((Picture::Steps, Text::new("Steps", "步骤"), icon::STEPS)),
+        Some((Picture::Live, LIVE, icon::LIVE)),
+        topic.map(|topic| (Picture::Subject, topic.name(), icon::SUBJECT)),
+        Some((Picture::Timeline, Text::new("Timeline", "时间线"), icon::TIMELINE)),
+        has_pair.then_some((Picture::Pair, Text::new("Pair", "对比"), icon::PAIR)),
     ];
     html! {
         <div class="picture-switch" role="group" aria-label={app.text(&Text::new("Picture", "视图"))}>

@@ -3,7 +3,7 @@
 use crate::ui::context::AppContext;
 use crate::ui::icon::{self, icon};
 use faultline_check::Verdict;
-use faultline_scenario::link::Diagram;
+use faultline_scenario::link::Picture;
 use faultline_scenario::outline::Row;
 use faultline_sim::trace::EventIndex;
 use faultline_state::Action;
@@ -17,12 +17,12 @@ pub fn step_bar(app: &AppContext) -> Html {
     let player = &app.state.player;
 
     // Each side of a pair has its own numbers.
-    if app.state.diagram() == Diagram::Pair {
+    if app.state.diagram() == Picture::Pair {
         return html! { <div class="step-bar brief"></div> };
     }
 
     // The steps are their own buttons.
-    if app.state.diagram() != Diagram::Timeline {
+    if app.state.diagram() != Picture::Timeline {
         let outline = player.outline();
         let numbered = |rows: &[Row]| rows.iter().filter(|row| row.number.is_some()).count();
         let reached = numbered(&outline.rows[..outline.reached(player.cursor)]);

@@ -10,7 +10,7 @@ use crate::ui::exploring::strip::strip;
 use crate::ui::icon::{self, icon};
 use crate::ui::presenting::present;
 use faultline_picture::axis::Scale;
-use faultline_scenario::link::Diagram;
+use faultline_scenario::link::Picture;
 use faultline_scenario::words::instant;
 use faultline_state::player::PlaybackState;
 use faultline_state::{Action, Move, words};
@@ -68,7 +68,7 @@ pub fn Timeline(AppProps { app }: &AppProps) -> Html {
     }
     // A sandbox has the switch in its header. Another embed needs it only to return to Live.
     let has_switch =
-        !state.player.is_sandbox() && (!state.frame.embedded || state.player.suited_picture == Diagram::Live);
+        !state.player.is_sandbox() && (!state.frame.embedded || state.player.suited_picture == Picture::Live);
     html! {
         <div class="time">
             <span class="now"><span>{ position }</span></span>

@@ -4,13 +4,13 @@ use crate::ui::context::Dispatcher;
 use crate::ui::environment;
 use crate::ui::sharing::export;
 use crate::ui::sharing::import::UNREADABLE;
-use faultline_export::encoding::decoded_file;
+use faultline_export::encoding::checked;
 use faultline_scenario::program::PATH;
 use faultline_scenario::program::notices::refused_source;
 use faultline_state::Action;
 use faultline_text::Text;
 use faultline_text::say;
-use js_sys::Uint8Array;
+use js_sys::Promise;
 use std::cell::RefCell;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::File;
@@ -70,14 +70,22 @@ pub async fn read(file: &File, bytes_max: usize) -> Result<Opened, Text> {
             "{name} 太大：只能打开不超过 {most} 的文件"
         ));
     }
-    let buffer = JsFuture::from(file.array_buffer()).await.map_err(|_| UNREADABLE)?;
-    let text =
-        decoded_file(&name, Uint8Array::new(&buffer).to_vec()).map_err(|why| say!("{name}{why}", "{name}{why:#}"))?;
+    let text = text_of(file).await.ok_or(UNREADABLE)?;
+    let text = checked(&name, text, true).map_err(|why| say!("{name}{why}", "{name}{why:#}"))?;
     // A text area has only LF line endings.
     Ok(Opened { name, text: text.replace("\r\n", "\n").replace('\r', "\n"), link: None })
 }
 
 /// Downloads a text.
 pub(super) fn save(name: &str, text: &str) {
-    export::save(&Uint8Array::from(text.as_bytes()), "text/x-python", name);
+    export::save(&js_sys::Uint8Array::from(text.as_bytes()), "text/x-python", name);
+}
+
+/// Unlike `File.text`, this follows a byte-order mark.
+async fn text_of(file: &File) -> Option<String> {
+    let reader = web_sys::FileReader::new().ok()?;
+    let ended = Promise::new(&mut |resolve, _| reader.set_onloadend(Some(&resolve)));
+    reader.read_as_text(file).ok()?;
+    JsFuture::from(ended).await.ok()?;
+    reader.result().ok()?.as_string()
 }

@@ -6,6 +6,7 @@ use super::help::HelpPage;
 use super::{drafts, example_of, examples, pane};
 use crate::ui::context::{AppContext, AppProps};
 use crate::ui::environment;
+use faultline_link::Address;
 use faultline_scenario::Scenario;
 use faultline_scenario::link::Link;
 use faultline_scenario::program::notices::{Notices, version_of};
@@ -94,10 +95,8 @@ pub struct Workspace {
 
 /// Whether the address names the playground, but no program and no run.
 fn is_bare_address() -> bool {
-    let fragment = environment::fragment();
-    let (path, query) = fragment.split_once('?').unwrap_or((&fragment, ""));
-    let is_appearance = |part: &str| part.is_empty() || part.starts_with("lang=") || part.starts_with("theme=");
-    path == PATH && query.split('&').all(is_appearance)
+    let address = Address::of(&environment::fragment());
+    address.path().text() == PATH && address.pairs().all(|pair| ["lang", "theme"].contains(&pair.key.text()))
 }
 
 impl Workspace {

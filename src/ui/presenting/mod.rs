@@ -17,7 +17,7 @@ use crate::ui::style_sheet::style_sheet;
 use faultline_figure::talk::Scene;
 use faultline_picture::layout::EDITED;
 use faultline_picture::text_metrics::is_long;
-use faultline_scenario::link::Diagram;
+use faultline_scenario::link::Picture;
 use faultline_state::presenting::{Command, Presented, is_shown, next};
 use faultline_state::{Action, address, words};
 use faultline_text::{Language, Text, say};
@@ -107,8 +107,8 @@ pub fn Presenting(AppProps { app }: &AppProps) -> Html {
     }
     let sentence = last.borrow().clone();
     let picture = match state.diagram() {
-        Diagram::Timeline => html! { <><Flow {ctx} /><Companion app={app.clone()} /></> },
-        Diagram::Live => {
+        Picture::Timeline => html! { <><Flow {ctx} /><Companion app={app.clone()} /></> },
+        Picture::Live => {
             html! { <div class="screen"><div class="live-stage"><Live key={presented.scene.unwrap_or(0)} app={app.clone()} /></div></div> }
         }
         _ => slide.view(app).unwrap_or_default(),

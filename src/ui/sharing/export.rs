@@ -145,7 +145,7 @@ async fn single_file(request: &ExportRequest, language: Language) -> ExportStatu
     let Some(html) = fetched(PAGE_FILE).await.filter(|html| html.contains(PAGE_LINK)) else {
         return ExportStatus::Failed(NO_PAGE);
     };
-    let link = snippet::escaped(request.link.fragment().trim_start_matches('#'));
+    let link = faultline_text::markup::escaped_attribute(request.link.fragment().trim_start_matches('#'));
     let html = html.replacen(PAGE_LINK, &PAGE_LINK.replace("\"\"", &format!("\"{link}\"")), 1);
     export(request, language, &Uint8Array::from(html.as_bytes()), None)
 }

@@ -4,8 +4,9 @@ use super::SettingsHandle;
 use super::settings::{ExportRequest, HEIGHT_PX_MAX, HEIGHT_PX_MIN, Setting, Settings, has_code, remember_image_frame};
 use crate::ui::context::AppContext;
 use faultline_export::framed::WIDTH_PX;
+use faultline_link::Theme;
 use faultline_picture::source::qr_refusal;
-use faultline_scenario::link::{Diagram, Theme};
+use faultline_scenario::link::Picture;
 use faultline_state::Section;
 use faultline_text::{Language, Text};
 use web_sys::{HtmlInputElement, HtmlSelectElement};
@@ -102,7 +103,7 @@ pub fn image_frame(app: &AppContext, handle: &SettingsHandle, request: Option<&E
     html! {
         <>
             // A timeline is as wide as its range needs.
-            if app.state.chosen_diagram() != Diagram::Timeline { { width } }
+            if app.state.chosen_picture() != Picture::Timeline { { width } }
             <label>
                 <input type="checkbox" id="export-source" checked={frame.has_source} onchange={on_source} />
                 <span>{ app.text(&Text::new("Source line", "注明来源")) }</span>

@@ -8,7 +8,7 @@ use crate::ui::views::Breakpoint;
 use faultline_export::carrier;
 use faultline_export::framed::{ImageFrame, SMALL_PX, WIDTH_PX};
 use faultline_figure::subject::suited_to;
-use faultline_scenario::link::{self, Diagram, Link, Range};
+use faultline_scenario::link::{self, Link, Picture, Range};
 use faultline_scenario::run::Run;
 use faultline_sim::time::Instant;
 use faultline_state::{Frame, Section, State, Theme, address};
@@ -51,7 +51,7 @@ pub struct Settings {
     pub to: String,
     pub language: Option<Language>,
     /// Without one, a link follows its reader's theme, and an image has that of this page.
-    pub theme: Option<link::Theme>,
+    pub theme: Option<faultline_link::Theme>,
     /// An SVG image follows its reader's theme instead.
     pub follows_reader: bool,
     pub image: ImageFrame,
@@ -142,7 +142,7 @@ impl Settings {
         // A file has one language and one theme, which default to the page's.
         let language = self.language.unwrap_or(state.language);
         let mut drawn = Link { language: Some(language), view: Vec::new(), ..link.clone() };
-        if drawn.picture != Some(Diagram::Pair) {
+        if drawn.picture != Some(Picture::Pair) {
             drawn = Link { compare: Vec::new(), beside: None, ..drawn };
         }
         if self.format.draws() && !(self.follows_reader && self.format.is_svg()) {
@@ -274,7 +274,7 @@ fn name(state: &State) -> String {
     let is_own = spec.and_then(|spec| address::CATALOGUE.scenario_of(spec)) == Some(player.run.scenario.clone());
     // One post may contain two runs of the same scenario.
     let own = if is_own { String::new() } else { format!("-{:08x}", player.run.digest.short()) };
-    let pair = if state.chosen_diagram() == Diagram::Pair { "-pair" } else { "" };
+    let pair = if state.chosen_picture() == Picture::Pair { "-pair" } else { "" };
     format!("faultline-{id}{own}{pair}")
 }
 
@@ -291,25 +291,25 @@ fn scenario_page(link: &Link, language: Language) -> Option<String> {
     let is_previewed = link.is_as_written(address::CATALOGUE)
         && is_same_question
         && scenario.values.figure_edits().is_none()
-        && link.diagram() != Some(Diagram::Pair);
+        && link.diagram() != Some(Picture::Pair);
     if is_previewed { environment::page_of(&format!("s/{}", entry.id), language) } else { None }
 }
 
 /// The build renders two images of the whole run beside each scenario's page.
 fn hosted_image(page: &str, link: &Link, run: &Run) -> Option<String> {
     let name = match link.picture.filter(|_| link.play.is_none())? {
-        Diagram::Timeline => "run.svg",
+        Picture::Timeline => "run.svg",
         picture if picture == suited_to(run) => "figure.svg",
         _ => return None,
     };
     Some(format!("{page}{name}"))
 }
 
-pub fn theme_on_screen(theme: Theme) -> link::Theme {
+pub fn theme_on_screen(theme: Theme) -> faultline_link::Theme {
     match theme {
-        Theme::Light => link::Theme::Light,
-        Theme::Dark => link::Theme::Dark,
-        Theme::Auto if environment::matches("(prefers-color-scheme: dark)") => link::Theme::Dark,
-        Theme::Auto => link::Theme::Light,
+        Theme::Light => faultline_link::Theme::Light,
+        Theme::Dark => faultline_link::Theme::Dark,
+        Theme::Auto if environment::matches("(prefers-color-scheme: dark)") => faultline_link::Theme::Dark,
+        Theme::Auto => faultline_link::Theme::Light,
     }
 }

@@ -3,9 +3,11 @@
 use super::settings::ExportRequest;
 use crate::ui::environment;
 use faultline_figure::edits::text;
-use faultline_scenario::link::{Link, TRIES, Theme};
+use faultline_link::Theme;
+use faultline_scenario::link::{Link, TRIES};
 use faultline_state::State;
 use faultline_text::Language;
+use faultline_text::markup::escaped_attribute;
 use std::fmt::Write;
 
 /// A linked image of the run.
@@ -33,12 +35,12 @@ pub fn element(request: &ExportRequest, language: Language, (width, height): (u3
     // The element's attributes carry these settings, so the link omits them.
     let bare = Link { play: None, theme: None, language: None, view: Vec::new(), ..request.link.clone() };
     let base = environment::site_url();
-    let address = escaped(&format!("{base}{}", bare.fragment()));
+    let address = escaped_attribute(&format!("{base}{}", bare.fragment()));
     let mut attributes = String::new();
     let mut attribute = |name: &str, value: &str| {
         let written = match value {
             "" => write!(attributes, " {name}"),
-            value => write!(attributes, " {name}=\"{}\"", escaped(value)),
+            value => write!(attributes, " {name}=\"{}\"", escaped_attribute(value)),
         };
         written.expect("writing to a String cannot fail");
     };
@@ -67,9 +69,9 @@ pub fn element(request: &ExportRequest, language: Language, (width, height): (u3
     if let Some(view) = tries.or(settings.view.map(|section| section.key())) {
         attribute("view", view);
     }
-    let script = escaped(&environment::file("fault-line.js"));
-    let text = escaped(request.title_in(language));
-    let picture = escaped(&request.name);
+    let script = escaped_attribute(&environment::file("fault-line.js"));
+    let text = escaped_attribute(request.title_in(language));
+    let picture = escaped_attribute(&request.name);
     // The image shows the ending.
     let fallback = if request.reveals() {
         text
@@ -87,8 +89,8 @@ pub fn frame(request: &ExportRequest, language: Language) -> String {
 }
 
 pub fn plain_frame(address: &str, title: &str, height_px: u32) -> String {
-    let address = escaped(address);
-    let title = escaped(title);
+    let address = escaped_attribute(address);
+    let title = escaped_attribute(title);
     format!(
         "<iframe title=\"{title}\" loading=\"lazy\" width=\"100%\" height=\"{height_px}\" src=\"{address}\"></iframe>\n"
     )
@@ -103,9 +105,4 @@ pub fn frame_address(request: &ExportRequest) -> String {
         ..request.link.clone()
     };
     environment::site_url() + &framed.fragment()
-}
-
-/// Escapes text for a quoted HTML attribute.
-pub fn escaped(text: &str) -> String {
-    text.replace('&', "&amp;").replace('"', "&quot;").replace('<', "&lt;")
 }

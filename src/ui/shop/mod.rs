@@ -12,7 +12,7 @@ use super::style_sheet::style_sheet;
 use super::views::marks::{marked, rem, use_space};
 use faultline_picture::path::written;
 use faultline_picture::shop::{Picture, Room, told};
-use faultline_shop::{Design, Findings, PATH, QUESTION};
+use faultline_shop::{Design, Findings, QUESTION};
 use faultline_state::Action;
 use faultline_state::shared::Shared;
 use faultline_text::{Language, Text};

@@ -9,10 +9,10 @@ use crate::ui::sharing::outputs::length_warning;
 use crate::ui::sharing::settings::{image_frame, remember_image_frame, theme_on_screen};
 use crate::ui::sharing::{raster, snippet};
 use faultline_export::carrier::data_url;
+use faultline_link::Theme;
 use faultline_picture::source::Source;
 use faultline_picture::sql::{Headline, figure_with_source};
 use faultline_picture::svg::ColourScheme;
-use faultline_scenario::link::Theme;
 use faultline_sql::Link;
 use faultline_state::{Action, words};
 use faultline_text::{Language, Text};
@@ -132,8 +132,8 @@ fn Actions(props: &ActionsProps) -> Html {
 fn share(ActionsProps { app, link, question, draw, .. }: &ActionsProps, includes_sql: &UseStateHandle<bool>) -> Html {
     let address = address(link);
     let frame = snippet::plain_frame(&format!("{address}&embed=1"), question, FRAME_HEIGHT_PX);
-    let [script, source, title] =
-        [&environment::file("fault-line.js"), &address, question].map(|it| snippet::escaped(it));
+    let [script, source, title] = [&environment::file("fault-line.js"), &address, question]
+        .map(|it| faultline_text::markup::escaped_attribute(it));
     let element = format!(
         "<script src=\"{script}\" defer></script><fault-line src=\"{source}\"><a href=\"{source}\">{title}</a></fault-line>"
     );

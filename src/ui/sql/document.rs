@@ -1,7 +1,7 @@
 //! The text in the editor, with its options and its draft.
 
 use crate::ui::playground::drafts;
-use faultline_scenario::link::without_additions;
+use faultline_link::Address;
 use faultline_sql::{Choices, EXAMPLES, Error, Example, Isolation, Link, Options};
 use faultline_state::address::{CATALOGUE, SQL};
 use faultline_state::drafts::{self as versions, Draft, Input, Kind, is_mostly_replaced};
@@ -31,19 +31,16 @@ impl Document {
     }
 
     pub fn of_draft(draft: Draft) -> Document {
-        let options = Link::query(&draft.link).and_then(|query| Options::parse(query).ok());
+        let options = Address::read(&draft.link, |address| Options::parse(address.query().text()));
         Document::new(Link::new(draft.text, options.unwrap_or_default()))
     }
 
-    /// What a link's query names. Without one, the draft that was edited last or else the first example.
-    pub fn of_query(query: &str, language: Language) -> Result<Document, Error> {
-        if let Some(draft) = drafts::latest(Kind::Sql).filter(|_| query.is_empty()) {
+    /// What a link names. Without a query, the draft that was edited last or else the first example.
+    pub fn of_link(link: &str, language: Language) -> Result<Document, Error> {
+        if let Some(draft) = drafts::latest(Kind::Sql).filter(|_| Address::of(link).pairs().next().is_none()) {
             return Ok(Document::of_draft(draft));
         }
-
-        let text = format!("{SQL}?{query}");
-        let stripped = |error| Link::parse(&without_additions(&text, CATALOGUE), language).map_err(|_| error);
-        Link::parse(&text, language).or_else(stripped).map(Document::new)
+        Link::parse(link, language).map(Document::new)
     }
 
     pub fn example(&self) -> Option<&'static Example> {

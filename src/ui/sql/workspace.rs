@@ -13,7 +13,7 @@ use faultline_sql::answer::{Finding, Run, Step};
 use faultline_sql::reading::{Proposal, Section};
 use faultline_sql::{Answer, Error, Example, Isolation, Link, NO_DEADLOCK, Options, SOURCE_BYTES_MAX};
 use faultline_state::Action;
-use faultline_state::address::SQL;
+use faultline_state::address::{self, SQL};
 use faultline_state::drafts::{Input, Kind};
 use faultline_state::shared::Shared;
 use faultline_text::Text;
@@ -67,8 +67,8 @@ pub struct Workspace {
     last_moved: Option<usize>,
     /// The text and the options that an adopted reading has replaced, until that is edited.
     pub(super) original: Option<Link>,
-    /// The query of the address that stands for the document.
-    query: String,
+    /// The address that stands for the document.
+    address: String,
     pub(super) area: NodeRef,
     listeners: Option<[EventListener; 2]>,
 }
@@ -138,8 +138,8 @@ impl Workspace {
     }
 
     fn open_address(&mut self, app: &AppContext) {
-        self.query = app.state.route.sql_query().unwrap_or_default().to_owned();
-        match Document::of_query(&self.query, app.language()) {
+        self.address = address::of(&app.state);
+        match Document::of_link(&self.address, app.language()) {
             Ok(document) => self.open(document),
             Err(error) => {
                 self.checker.stop();
@@ -151,7 +151,7 @@ impl Workspace {
     /// The document to open for an entry of the list, which may delete the open one.
     fn chosen(&self, app: &AppContext, choice: &str) -> Option<Document> {
         if choice == drafts::DELETE && drafts::delete(app, Kind::Sql, &self.document.link.source) {
-            return Document::of_query("", app.language()).ok();
+            return Document::of_link(SQL, app.language()).ok();
         }
         let example = Example::named(choice).map(|example| Document::new(example.link(app.language())));
         example.or_else(|| drafts::chosen(Kind::Sql, choice).map(Document::of_draft))
@@ -242,7 +242,7 @@ impl Workspace {
         link.options.date = self.current().and_then(|answer| answer.date).or(link.options.date);
         // The bare address opens the draft that was edited last.
         let address = if link.source.len() > SOURCE_BYTES_MAX { SQL.to_owned() } else { link.to_string() };
-        self.query = Link::query(&address).unwrap_or_default().to_owned();
+        self.address.clone_from(&address);
         app.dispatcher.emit(Action::Visit(address));
     }
 }
@@ -262,7 +262,7 @@ impl Component for Workspace {
             moved: None,
             last_moved: None,
             original: None,
-            query: String::new(),
+            address: String::new(),
             area: NodeRef::default(),
             listeners: None,
         };
@@ -277,7 +277,7 @@ impl Component for Workspace {
 
     fn changed(&mut self, context: &Context<Workspace>, before: &AppProps) -> bool {
         let app = &context.props().app;
-        if app.state.route != before.app.state.route && app.state.route.sql_query() != Some(&self.query) {
+        if app.state.route != before.app.state.route && address::of(&app.state) != self.address {
             self.open_address(app);
         } else if app.language() != before.app.language()
             && let Some(example) = self.document.example()

@@ -6,7 +6,7 @@ use crate::ui::deferred::{Content, Deferred};
 use faultline_picture::panel::Kind;
 use faultline_protocol::ShownBy;
 use faultline_scenario::figures::LOAD_EVENTS_MIN;
-use faultline_scenario::link::Diagram;
+use faultline_scenario::link::Picture;
 use faultline_scenario::run::Run;
 use faultline_text::Text;
 use yew::prelude::*;
@@ -36,8 +36,8 @@ pub fn Companion(AppProps { app }: &AppProps) -> Html {
     let ctx = app.view_context();
     let has_charts = *use_memo(ctx.run.clone(), |run| has_charts(run));
     // The other pictures have the charts as their subject, and on a phone the steps need the whole height.
-    let has_timeline = app.state.diagram() == Diagram::Timeline;
-    let has_wide_steps = app.state.diagram() == Diagram::Steps && app.breakpoint != Breakpoint::Phone;
+    let has_timeline = app.state.diagram() == Picture::Timeline;
+    let has_wide_steps = app.state.diagram() == Picture::Steps && app.breakpoint != Breakpoint::Phone;
     let (class, name, view) = if is_history(&ctx) && (has_timeline || has_wide_steps) {
         ("of-history", Text::new("Client history", "客户端操作历史"), &HISTORY)
     } else if has_charts && has_timeline {

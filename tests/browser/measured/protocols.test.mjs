@@ -13,7 +13,7 @@ const workloads = [
   ["1/raft", "patient", "", ""],
   ["1/paxos", "patient", "crash=1,drop=1", ""],
   ["1/2pc", "patient", "crash=1,restart=1,drop=1", ""],
-  ["1/cache-beside-database?way=delete-twice&writers=2&cached=off", "any", "", "cache-agrees"],
+  ["1/cache-beside-database?strategy=delete-twice&writers=2&cached=off", "any", "", "cache-agrees"],
 ];
 const turns = repeated(5);
 // A new worker starts with unoptimised code, which dominates a short search.

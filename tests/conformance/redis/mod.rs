@@ -253,7 +253,7 @@ fn failover(program: &Path) -> Option<()> {
     // Once promoted, it accepts writes and no longer receives the old master's.
     assert_eq!(real[1].call_raw(&["REPLICAOF", "NO", "ONE"]), Response::Simple("OK".into()));
     let sent = replica.turn(clock.micros(), |node, now, effects| {
-        assert!(node.on_custom_fault(now, "fail-over", &[], effects));
+        assert!(node.on_custom_fault(now, "failover", &[], effects));
     });
     let notified: BTreeSet<NodeId> = sent.iter().map(|sent| sent.to).collect();
     assert_eq!(notified, BTreeSet::from([CLIENT, ids[0]]));

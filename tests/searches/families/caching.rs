@@ -16,7 +16,7 @@ mod cache_beside_database {
     /// Whether any interleaving, with timers firing at any time, leaves a stale price.
     fn can_end_stale(strategy: &str, situation: &str, faults: &str) -> bool {
         let request = CheckRequest {
-            link: format!("1/cache-beside-database?way={strategy}&timeout=0s&read-at=2ms&{situation}"),
+            link: format!("1/cache-beside-database?strategy={strategy}&timeout=0s&read-at=2ms&{situation}"),
             properties: vec![AGREES.id.into()],
             faults: faults.into(),
             at_most: None,
@@ -43,7 +43,8 @@ mod cache_beside_database {
             ("log-delete", "x---x"),
             ("log-set", "----x"),
         ] {
-            let row = COMPARISON.strategies.iter().find(|row| row.parameters == [format!("way={strategy}")]).unwrap();
+            let row =
+                COMPARISON.strategies.iter().find(|row| row.parameters == [format!("strategy={strategy}")]).unwrap();
             let cell = |situation| match Cell::search(searched, row, situation, KNOWN).unwrap() {
                 Cell { counterexamples: Some(false), .. } => '-',
                 // Stale until the TTL expires.
@@ -67,7 +68,7 @@ mod cache_beside_database {
     #[test]
     fn leases_and_versions_tolerate_any_drop_and_delay() {
         for strategy in ["lease", "version-set", "log-set"] {
-            let link = format!("1/cache-beside-database?way={strategy}&cached=off");
+            let link = format!("1/cache-beside-database?strategy={strategy}&cached=off");
             assert_eq!(can_break(&link, AGREES.id, "drop=1,delay=1"), None, "{strategy}");
         }
     }
@@ -83,9 +84,9 @@ mod cache_under_load {
         // Each case has its predicted value in tenths, and the tolerance for a run this short.
         for (link, requests, id, formula, allowed) in [
             (often, 6_000, "loads-per-expiry", 115, 12),
-            (&format!("{often}&way=singleflight&instances=4"), 1_000, "loads-per-expiry", 40, 2),
-            (&format!("{often}&way=lock"), 1_000, "loads-per-expiry", 10, 0),
-            (&format!("{often}&way=early-refresh"), 8_000, "loads-per-expiry", 27, 6),
+            (&format!("{often}&strategy=singleflight&instances=4"), 1_000, "loads-per-expiry", 40, 2),
+            (&format!("{often}&strategy=lock"), 1_000, "loads-per-expiry", 10, 0),
+            (&format!("{often}&strategy=early-refresh"), 8_000, "loads-per-expiry", 27, 6),
             ("1/cache-under-load-rare-key", 2_000, "hits", 667, 25),
             ("1/cache-under-load-filter-overfull", 2_000, "passed", 436, 35),
             ("1/cache-under-load-cache-size?size=100&reads=500", 5_000, "hits", 391, 20),
@@ -105,7 +106,7 @@ mod cache_under_load {
 
     #[test]
     fn no_crash_breaks_singleflight_or_hides_a_new_row() {
-        let small = "1/cache-under-load?way=singleflight&requests=3&warm=0s";
+        let small = "1/cache-under-load?strategy=singleflight&requests=3&warm=0s";
         assert_eq!(can_break(small, ONE_PER_PROCESS.id, "crash=1"), None);
         assert_eq!(can_break("1/cache-under-load-new-row?filter=10", NEVER_DENIED.id, "crash=1"), None);
     }

@@ -43,7 +43,7 @@ mod memcached_lock {
     #[test]
     fn with_two_servers_a_partition_or_crash_violates_mutual_exclusion() {
         let two = "1/memcached-lock?servers=2&work=3s&think=0ms&retry=500ms&request-timeout=200ms&until=6s";
-        assert_violated(two, ONE_HOLDER, "cut", 1, 1);
+        assert_violated(two, ONE_HOLDER, "partition", 1, 1);
         assert_violated(two, ONE_HOLDER, "crash:m1=1", 1, 1);
     }
 

@@ -12,7 +12,7 @@ mod partitioned_register {
             let breaks = |strategy| {
                 let slow_link = "slow=s1:s3@12ms~50ms";
                 let link = format!(
-                    "1/partitioned-register?way={strategy}&quorums={quorums}&clients=read-meanwhile&{slow_link}"
+                    "1/partitioned-register?strategy={strategy}&quorums={quorums}&clients=read-meanwhile&{slow_link}"
                 );
                 can_break(&link, LINEARIZABLE.id, "drop=1").is_some()
             };

@@ -17,7 +17,7 @@ mod idempotent_request {
             for spec in [ONCE, PAID_IS_TRUE, NOT_LOCKED_OUT, SAME_ANSWER] {
                 for faults in ["power=1,restart=1", "drop=1,twice=1", "do.throw=1,drop=1"] {
                     assert_eq!(
-                        can_break(&format!("1/idempotent-request?way={strategy}"), spec.id, faults),
+                        can_break(&format!("1/idempotent-request?strategy={strategy}"), spec.id, faults),
                         None,
                         "{spec}"
                     );
@@ -29,7 +29,7 @@ mod idempotent_request {
     #[test]
     fn not_found_is_final_only_after_closing_the_payment() {
         for strategy in SAFE_STRATEGIES {
-            let link = |then| format!("1/idempotent-request?way={strategy}&on-timeout=query-{then}");
+            let link = |then| format!("1/idempotent-request?strategy={strategy}&on-timeout=query-{then}");
             assert!(can_break(&link("give-up"), UNPAID_IS_TRUE.id, "pause=1").is_some(), "{strategy}");
             assert_eq!(can_break(&link("close"), UNPAID_IS_TRUE.id, "crash=1,pause=1"), None);
         }
@@ -43,7 +43,7 @@ mod ordered_requests {
     #[test]
     fn sequence_and_version_checks_prevent_reordering_under_faults() {
         for guard in ["sequence", "version"] {
-            let link = format!("1/ordered-requests?way=any&client=pipelines&guard={guard}&until=2s");
+            let link = format!("1/ordered-requests?strategy=any&client=pipelines&guard={guard}&until=2s");
             for fault in ["drop=2", "twice=1", "pause=1"] {
                 assert_eq!(can_break(&link, IN_ORDER.id, fault), None);
             }

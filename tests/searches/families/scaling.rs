@@ -27,7 +27,7 @@ mod peak_shaving {
             let service = 1e6 * 100.0 / capacity;
             let arrivals = rate / 100.0;
             let link = format!(
-                "1/peak-shaving?way={strategy}&arrivals={arrivals}&workers=1&service={service}us&latency=10us&timeout=1h"
+                "1/peak-shaving?strategy={strategy}&arrivals={arrivals}&workers=1&service={service}us&latency=10us&timeout=1h"
             );
 
             let report = under_load(&link, (rate * seconds / 100.0) as u32);
@@ -49,7 +49,7 @@ mod peak_shaving {
             let rate = load.parse::<f64>().unwrap() * 10.0;
             let share = share.parse::<f64>().unwrap();
             let link = format!(
-                "1/peak-shaving?way=bounded-queue&limit={capacity}&arrivals={rate}&workers=1&service=100ms&random=both\
+                "1/peak-shaving?strategy=bounded-queue&limit={capacity}&arrivals={rate}&workers=1&service=100ms&random=both\
                  &latency=10us&timeout=1h&retries=0"
             );
             if [("2", "0.8"), ("5", "1.5")].contains(&(capacity, load)) {
@@ -66,10 +66,14 @@ mod peak_shaving {
             let report = under_load(&format!("1/peak-shaving?{strategy}"), 500);
             ["transactions", "oversold", "undersold", "bought-in-vain"].map(|id| figure(&report, id))
         };
-        assert_eq!(outcome("way=in-advance"), [100, 0, 0, 0]);
-        assert_eq!(outcome("way=direct"), [500, 0, 0, 0]);
-        assert_eq!(outcome("way=direct&update=read-then-write"), [500, 7, 0, 0], "one for each of the other workers");
-        assert_eq!(outcome("way=queue&mistake=bought-at-once"), [500, 0, 0, 400]);
+        assert_eq!(outcome("strategy=in-advance"), [100, 0, 0, 0]);
+        assert_eq!(outcome("strategy=direct"), [500, 0, 0, 0]);
+        assert_eq!(
+            outcome("strategy=direct&update=read-then-write"),
+            [500, 7, 0, 0],
+            "one for each of the other workers"
+        );
+        assert_eq!(outcome("strategy=queue&mistake=bought-at-once"), [500, 0, 0, 400]);
         assert_eq!(outcome("drop=g:publish.1:mq"), [99, 0, 1, 0]);
     }
 
@@ -113,7 +117,7 @@ mod resharding {
         ];
         for (strategy, expected) in strategies {
             let is_safe = |(work, spec): (&str, PropertySpec)| {
-                can_break(&format!("{SMALL}&way={strategy}&work={work}"), spec.id, "delay=1").is_none()
+                can_break(&format!("{SMALL}&strategy={strategy}&work={work}"), spec.id, "delay=1").is_none()
             };
             assert_eq!(workloads.map(is_safe), expected, "{strategy}");
         }
@@ -127,15 +131,15 @@ mod search_index {
     #[test]
     fn versioned_indexer_tolerates_drops_and_duplicates() {
         for strategy in ["log", "outbox"] {
-            let link = format!("1/search-index?way={strategy}&plan=two-changes&workers=4");
+            let link = format!("1/search-index?strategy={strategy}&plan=two-changes&workers=4");
             assert_eq!(can_break(&link, AGREES.id, "drop=1,twice=1"), None, "{strategy}");
         }
     }
 
     #[test]
     fn failover_keeps_acknowledged_writes() {
-        let link = "1/search-index?replicas=1&way=two-writes";
-        for faults in ["power=1,do.fail-over=1", "drop=1,do.fail-over=1"] {
+        let link = "1/search-index?replicas=1&strategy=two-writes";
+        for faults in ["power=1,do.failover=1", "drop=1,do.failover=1"] {
             assert_eq!(can_break(link, KEPT.id, faults), None);
         }
     }
@@ -239,8 +243,13 @@ mod unique_ids {
     use super::*;
     use faultline_scaling::unique_ids::properties::property::UNIQUE;
 
-    const SAFE_STRATEGIES: [&str; 5] =
-        ["last-time=disk", "way=leaf&last-time=disk", "way=segments&segment=2", "way=sequence", "way=steps"];
+    const SAFE_STRATEGIES: [&str; 5] = [
+        "last-time=disk",
+        "strategy=leaf&last-time=disk",
+        "strategy=segments&segment=2",
+        "strategy=sequence",
+        "strategy=steps",
+    ];
 
     fn loaded(query: &str, requests: u32) -> LoadReport {
         under_load(&format!("1/unique-ids-skew?{query}"), requests)
@@ -249,7 +258,7 @@ mod unique_ids {
     #[test]
     fn doubling_segments_need_few_fsyncs() {
         // 10 + 10 + 20 + … + 640 cover a thousand IDs, and one more is fetched ahead.
-        assert_eq!(figure(&loaded("way=segments&segment=10", 1_000), "fsyncs"), 9);
+        assert_eq!(figure(&loaded("strategy=segments&segment=10", 1_000), "fsyncs"), 9);
     }
 
     #[test]

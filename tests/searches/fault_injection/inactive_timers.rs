@@ -34,7 +34,7 @@ fn ignoring_inactive_timers_loses_no_state() {
         ("1/2pc?participants=2", "crash=1,restart=1"),
         ("1/3pc?participants=2", "crash=1,restart=1,drop=1"),
         ("1/2pc?participants=1&until=3s", "pause=1,drop=1"),
-        ("1/2pc?participants=1&until=3s", "cut=1,delay=1"),
+        ("1/2pc?participants=1&until=3s", "partition=1,delay=1"),
     ] {
         assert_eq!(compare_inactive_timers(link, faults), Some(true), "{link}, {faults}");
     }

@@ -59,7 +59,7 @@ fn merging_held_messages_and_inboxes_changes_no_counterexample() {
 
 #[test]
 fn polling_across_an_open_partition_adds_no_runs() {
-    let search = |until| assert_safe(&format!("1/2pc?participants=1&until={until}"), "agreement", "cut", 1);
+    let search = |until| assert_safe(&format!("1/2pc?participants=1&until={until}"), "agreement", "partition", 1);
     let short = search("200s");
     let long = search("400s");
     assert_eq!(short.runs, long.runs);
@@ -72,7 +72,7 @@ fn shares_find_the_same_counterexamples_as_one_search() {
         ("1/3pc?participants=2&until=8s&decision-retry=10s", "crash,drop", 2),
         ("1/2pc?participants=2&until=3s&mistake=reopen-after-abort&refuse=p2", "drop=1,twice=1", 2),
         ("1/2pc?participants=2&until=3s&mistake=reply-before-fsync", "power=1,restart=1,drop=1", 3),
-        ("1/3pc?participants=2&until=8s&termination=on", "cut=1,drop=1", 2),
+        ("1/3pc?participants=2&until=8s&termination=on", "partition=1,drop=1", 2),
     ] {
         let parameters = of_all_properties(link, faults, at_most);
         let report = |share| {

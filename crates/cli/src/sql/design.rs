@@ -4,6 +4,8 @@ use super::search::one_level;
 use crate::program::underlined;
 use crate::{Failure, input};
 use faultline_check::search::Watch;
+use faultline_link::parsing::InputSlice;
+use faultline_link::{Address, Pair, Route, pairs};
 use faultline_picture::svg::ColourScheme;
 use faultline_scenario::program::Location;
 use faultline_sql::answer::Run;
@@ -53,16 +55,16 @@ impl Origin {
     }
 }
 
-fn is_view(part: &str) -> bool {
-    part.starts_with("lang=") || part.starts_with("theme=")
+fn is_view(pair: &Pair) -> bool {
+    ["lang", "theme"].contains(&pair.key.text())
 }
 
-fn views_in(query: &str) -> Result<Vec<&'static str>, Failure> {
+fn views_in(query: InputSlice) -> Result<Vec<&'static str>, Failure> {
     let known = |part: &str| {
         let view = VIEWS.into_iter().find(|view| *view == part);
         view.ok_or_else(|| Failure::Input(format!("“{part}” is not valid; expected one of: {}", VIEWS.join(", "))))
     };
-    query.split('&').filter(|part| is_view(part)).map(known).collect()
+    pairs(query).filter(is_view).map(|pair| known(pair.whole.text())).collect()
 }
 
 fn language_of(views: &[&str]) -> Language {
@@ -71,15 +73,17 @@ fn language_of(views: &[&str]) -> Language {
 
 impl Design {
     pub fn new(source: &str, query: &str, origin: Origin) -> Result<Design, Failure> {
-        let options: Vec<&str> = query.split('&').filter(|part| !is_view(part)).collect();
+        let query = InputSlice::of(query);
+        let options: Vec<&str> = pairs(query).filter(|pair| !is_view(pair)).map(|pair| pair.whole.text()).collect();
         let options = Options::parse(&options.join("&")).map_err(|error| origin.located(source, [error]))?;
         Ok(Design { link: Link::new(source, options), origin, views: views_in(query)? })
     }
 
     /// Reads a link or `file.sql?query`.
     pub fn open(argument: &str) -> Result<Design, Failure> {
-        if let Some(query) = Link::query(argument) {
-            let views = views_in(query)?;
+        let address = Address::of(argument);
+        if let Ok(Route::Sql) = address.route() {
+            let views = views_in(address.query())?;
             let link = Link::parse(argument, language_of(&views)).map_err(|error| Failure::Input(error.to_string()))?;
             return Ok(Design { link, origin: Origin::default(), views });
         }

@@ -18,10 +18,11 @@ use clap::ArgMatches;
 use clap::parser::ValueSource;
 use faultline_check::search::End;
 use faultline_export::Form;
+use faultline_link::{Address, Route};
 use faultline_picture::source::Source;
 use faultline_picture::sql::figure_with_source;
 use faultline_sql::answer::Run;
-use faultline_sql::{Answer, Budget, Link, Verdict};
+use faultline_sql::{Answer, Budget, Verdict};
 use faultline_text::Language;
 use std::io::Write;
 
@@ -39,7 +40,7 @@ pub(super) fn is_file(path: &str) -> bool {
 /// Whether an argument is a SQL link, or a SQL file or a deadlock log with any `?query`.
 pub(super) fn is_named(argument: &str) -> bool {
     let file = argument.split('?').next().unwrap_or_default().to_ascii_lowercase();
-    Link::query(argument).is_some() || is_file(&file) || file.ends_with(".log")
+    matches!(Address::of(argument).route(), Ok(Route::Sql)) || is_file(&file) || file.ends_with(".log")
 }
 
 fn open(arguments: &ArgMatches) -> Result<Design, Failure> {

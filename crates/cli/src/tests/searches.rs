@@ -54,7 +54,7 @@ fn explore_reports_its_coverage() {
 
 #[test]
 fn a_bare_explore_searches_the_whole_run_and_keeps_the_keys_of_the_exhaustive_search() {
-    let link = "1/idempotent-request?way=charge-first&t=9ms";
+    let link = "1/idempotent-request?strategy=charge-first&t=9ms";
     let report = |more: &[&str]| {
         let (code, out, _) = cli_with_catalogue(&[&["explore", link, "--json"], more].concat());
         (code, serde_json::from_str::<Value>(&out).unwrap())

@@ -276,7 +276,7 @@ impl<M: Carries<Message>> Role for Server<M> {
         if let ("evict", [position]) = (key, arguments) {
             return self.evict(*position, turn);
         }
-        if key != "fail-over" {
+        if key != "failover" {
             return self.administer(key, arguments, turn);
         }
         let Some(former) = self.master else { return false };

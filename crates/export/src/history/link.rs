@@ -1,35 +1,29 @@
 //! A short history encoded in a link (docs/guide/histories.md): a line with its specification and initial value, then its
-//! operations and faults. It is compressed with zlib, whose checksum detects truncation, and encoded as
-//! URL-safe Base64 without padding. The first line is like `register nil`, and the rest is Jepsen's text format or EDN.
+//! operations and faults. The first line is like `register nil`, and the rest is Jepsen's text format or EDN.
 
-use base64::Engine;
-use base64::engine::general_purpose::URL_SAFE_NO_PAD as BASE64;
 use faultline_history::{History, Nil, Operation, Reading, Specification, quoted, value};
+use faultline_link::migration::unpack_history;
+use faultline_link::packing::pack;
 use faultline_text::Text;
-use miniz_oxide::deflate::compress_to_vec_zlib;
-use miniz_oxide::inflate::decompress_to_vec_zlib_with_limit;
 
 /// With the page's URL, this fits a chat message of 4,000 characters.
 const ENCODED_MAX: usize = 3_800;
 /// The maximum uncompressed size, in bytes.
 const TEXT_MAX: usize = 1 << 17;
-const BEST_COMPRESSION: u8 = 9;
 
 /// None if the history is too long for a link. `failed` are the failed operations that its explanations name.
 pub fn write(history: &History, failed: &[Operation]) -> Option<String> {
     let specification = history.reading.specification;
     let initial = quoted(history.reading.initial.as_deref());
     let text = format!("{} {initial}\n{}", specification.word(), history.written(failed));
-    let packed = (text.len() < TEXT_MAX).then(|| compress_to_vec_zlib(text.as_bytes(), BEST_COMPRESSION))?;
-    Some(BASE64.encode(packed)).filter(|encoded| encoded.len() <= ENCODED_MAX)
+    (text.len() < TEXT_MAX).then(|| pack(&text)).filter(|encoded| encoded.len() <= ENCODED_MAX)
 }
 
-/// Decodes a link's operations and parsing options. Trailing punctuation is ignored.
+/// Decodes a link's operations and parsing options.
 pub fn read(link: &str) -> Result<(String, Reading), Text> {
     let unpacked = || {
-        let encoded = link.split(|letter: char| !letter.is_ascii_alphanumeric() && !"-_".contains(letter)).next()?;
-        let bytes = decompress_to_vec_zlib_with_limit(&BASE64.decode(encoded).ok()?, TEXT_MAX).ok()?;
-        let (head, operations) = str::from_utf8(&bytes).ok()?.split_once('\n')?;
+        let text = unpack_history(link, TEXT_MAX)?;
+        let (head, operations) = text.split_once('\n')?;
         let (specification, initial) = head.split_once(' ')?;
         let specification = Specification::of(specification)?;
         let initial = value(initial).ok()?;

@@ -3,7 +3,7 @@
 pub mod file;
 mod key;
 mod lanes;
-mod link;
+pub mod link;
 #[cfg(test)]
 mod tests;
 

@@ -101,11 +101,12 @@ fn a_link_opens_the_same_history_and_holds_nothing_else_of_the_file() {
     ] {
         let opened = file(text).unwrap();
         let link = opened.link.as_deref().unwrap();
-        let again = linked(&format!("{link}).")).unwrap();
+        let again = linked(link).unwrap();
         assert!(opened.keys.iter().map(|key| &key.history).eq(again.keys.iter().map(|key| &key.history)), "{text}");
         assert!(opened.keys.iter().map(|key| &key.faults).eq(again.keys.iter().map(|key| &key.faults)), "{text}");
         assert!(!link::read(link).unwrap().0.contains("n1"));
-        for end in 0..link.len() {
+        // The first links had no terminator.
+        for end in 0..link.len() - 1 {
             assert!(linked(&link[..end]).unwrap_err().en.contains("cut"));
         }
     }

@@ -8,7 +8,7 @@ use crate::path::written;
 use crate::steps::stage::subject_strip;
 use crate::svg::{self, ColourScheme, moved};
 use faultline_figure::Resolved;
-use faultline_scenario::link::Diagram;
+use faultline_scenario::link::Picture;
 
 /// An animation cannot be paused or skipped, so no step takes longer than this.
 const STEP_MS_MAX: f64 = 2_300.0;
@@ -34,7 +34,7 @@ impl Animation {
     pub fn of(figure: &Resolved, frame: &Frame) -> Animation {
         let mut layout = Layout::of(figure, frame);
         let subjects =
-            if figure.picture() == Diagram::Subject { subjects(figure, frame, &mut layout) } else { Vec::new() };
+            if figure.picture() == Picture::Subject { subjects(figure, frame, &mut layout) } else { Vec::new() };
 
         let mut patches = Vec::new();
         let mut at_ms = OPENING_MS;

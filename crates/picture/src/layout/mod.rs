@@ -18,7 +18,7 @@ use crate::steps::{Strip, WIDTH_PX_MIN};
 use crate::svg::{self, ColourScheme, Document, moved};
 use faultline_figure::Resolved;
 use faultline_figure::pair::Pair;
-use faultline_scenario::link::Diagram;
+use faultline_scenario::link::Picture;
 use faultline_scenario::run::Run;
 use faultline_sim::trace::EventIndex;
 use faultline_text::{Language, Text};
@@ -71,7 +71,7 @@ impl<'a> Contents<'a> {
         Contents {
             run: figure.run(),
             pair: figure.pair(),
-            has_steps: figure.picture() != Diagram::Subject,
+            has_steps: figure.picture() != Picture::Subject,
             title: words(figure.title()),
             caption: if frame.is_bare { String::new() } else { words(figure.caption()) },
         }
@@ -131,8 +131,8 @@ pub struct Target {
 
 impl Layout {
     /// The timeline and Live have layouts of their own.
-    pub fn suits(picture: Diagram) -> bool {
-        matches!(picture, Diagram::Steps | Diagram::Pair | Diagram::Subject)
+    pub fn suits(picture: Picture) -> bool {
+        matches!(picture, Picture::Steps | Picture::Pair | Picture::Subject)
     }
 
     pub fn of(figure: &Resolved, frame: &Frame) -> Layout {

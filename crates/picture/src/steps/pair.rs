@@ -8,7 +8,7 @@ use super::{Strip, WIDTH_PX_MIN, difference, header, verdict};
 use crate::panel::{Subject, Topic};
 use faultline_figure::pair::{Pair, Side};
 use faultline_figure::subject::suited_to;
-use faultline_scenario::link::Diagram;
+use faultline_scenario::link::Picture;
 use faultline_scenario::outline::{Ending, Row, RowKind};
 use faultline_text::Language;
 
@@ -56,7 +56,7 @@ impl PairPicture {
         let width = width.floor().max(WIDTH_PX_MIN);
         let [left, right] = pair.sides.each_ref().map(|side| side.run);
         let has_subjects =
-            suited_to(pair.sides[pair.own].run) == Diagram::Subject && Topic::of(left) == Topic::of(right);
+            suited_to(pair.sides[pair.own].run) == Picture::Subject && Topic::of(left) == Topic::of(right);
         let most_columns = pair.sides[0].columns.len().max(pair.sides[1].columns.len());
         let columns = if has_subjects { 0.0 } else { most_columns as f64 };
         let useful = (GUTTER_PX + columns * PITCH_PX_MAX).max(SIDE_PX_USUAL);

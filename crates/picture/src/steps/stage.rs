@@ -9,7 +9,7 @@ use crate::path::written;
 use crate::svg::{self, ColourScheme, Document};
 use faultline_figure::Resolved;
 use faultline_figure::pair::Pair;
-use faultline_scenario::link::Diagram;
+use faultline_scenario::link::Picture;
 use faultline_scenario::outline::Outline;
 use faultline_scenario::run::Run;
 use faultline_sim::trace::EventIndex;
@@ -55,17 +55,17 @@ impl Stage {
 
 /// The subject of a single run's steps, if it is worth the room below them.
 pub fn subject_below(figure: &Resolved, width: f64) -> Option<Subject> {
-    if figure.picture() != Diagram::Steps {
+    if figure.picture() != Picture::Steps {
         return None;
     }
     Some(Subject::of(figure.run(), width)).filter(|subject| subject.topic.adds_to(figure.run()))
 }
 
 /// The height that an embed of this width needs for the steps, or for the subject alone.
-pub fn height(run: &Run, picture: Diagram, width: f64, language: Language) -> f64 {
+pub fn height(run: &Run, picture: Picture, width: f64, language: Language) -> f64 {
     let event = run.outline().opening_event(run, picture);
     let height_of = |subject: Subject| subject_strip(&subject, (run, event), width, language).height;
-    if picture == Diagram::Subject {
+    if picture == Picture::Subject {
         return height_of(Subject::alone(run, width)) + SCROLL_MARGIN_PX;
     }
 
@@ -122,7 +122,7 @@ fn frame(run: &Run, language: Language, (width, height): (f64, f64), scrolling: 
     let outline = run.outline();
     let picture = suited_to(run);
     let decisive = outline.opening_event(run, picture);
-    if picture == Diagram::Subject {
+    if picture == Picture::Subject {
         return subject_strip(&Subject::alone(run, width).within(height), (run, decisive), width, language).svg;
     }
 

@@ -91,9 +91,9 @@ const REPLICATED_LOG_FAULTS: &[&[&str]] = &[
     &["servers=3"],
     &["servers=5"],
     &["client-timeout=100ms", "crash=s1@1s"],
-    &["client-timeout=100ms", "cut=s1/c1,s2,s3@1s+3s"],
+    &["client-timeout=100ms", "partition=s1/c1,s2,s3@1s+3s"],
     &["client-timeout=100ms", "oneway=s2,s3/s1@1s"],
-    &["client-timeout=100ms", "cut=s1/s3@1s"],
+    &["client-timeout=100ms", "partition=s1/s3@1s"],
     &["slow-disk=1"],
     &["slow-disk=2"],
 ];
@@ -103,9 +103,9 @@ const SINGLE_DECREE_FAULTS: &[&[&str]] = &[
     &["proposers=1", "acceptors=3"],
     &["proposers=1", "acceptors=5"],
     &["crash=p1@15ms"],
-    &["cut=p1/p2,a1,a2,a3@15ms+3s"],
+    &["partition=p1/p2,a1,a2,a3@15ms+3s"],
     &["oneway=a1,a2,a3/p1@15ms"],
-    &["cut=p1/a3@15ms"],
+    &["partition=p1/a3@15ms"],
     &["proposers=1", "slow-disk=1"],
     &["proposers=1", "slow-disk=2"],
 ];

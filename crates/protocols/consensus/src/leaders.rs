@@ -39,13 +39,13 @@ pub static LEADERS: Comparison = Comparison {
             Text::new("Redis lock, replica and Sentinel", "Redis 锁，主从 + Sentinel"),
             "redis-lock",
             &["watchdog=on", "replica=on", "work=1h", "think=0ms"],
-            &[&["crash=c1@5s"], &["cut=c1/c2,m,r,s@5s"], &["crash=m@after:ok.1:c1", "do=s@30s:fail-over"]],
+            &[&["crash=c1@5s"], &["partition=c1/c2,m,r,s@5s"], &["crash=m@after:ok.1:c1", "do=s@30s:failover"]],
         ),
         strategy(
             Text::new("ZooKeeper lock, three servers", "ZooKeeper 锁，三台服务器"),
             "zookeeper-lock",
             &["servers=3", "work=1h", "think=0ms"],
-            &[&["crash=c1@5s"], &["cut=c1/c2,r,z1,z2,z3@5s"], &["crash=z3@5s"]],
+            &[&["crash=c1@5s"], &["partition=c1/c2,r,z1,z2,z3@5s"], &["crash=z3@5s"]],
         ),
     ],
     searched: None,
@@ -74,7 +74,7 @@ pub static LEADERS: Comparison = Comparison {
 const RUN_LENGTH: &[&str] = &["until=100s"];
 
 /// Of three servers, s1 is the leader and s2 a follower.
-const SERVER_FAULTS: &[&[&str]] = &[&["crash=s1@5s"], &["cut=s1/s2,s3@5s"], &["crash=s2@5s"]];
+const SERVER_FAULTS: &[&[&str]] = &[&["crash=s1@5s"], &["partition=s1/s2,s3@5s"], &["crash=s2@5s"]];
 
 const fn strategy(
     name: Text,

@@ -16,7 +16,7 @@ const COLUMNS: &[Column] = &[
 ];
 const TITLE: Text =
     Text::new("Server 1 is partitioned from the other two for 600 ms", "服务器 1 与另外两台发生网络分区，持续 600 ms");
-const PARTITION: &str = "cut=c1,s1/c2,s2,s3@300ms+600ms";
+const PARTITION: &str = "partition=c1,s1/c2,s2,s3@300ms+600ms";
 
 pub static CAP: Comparison = Comparison {
     id: "cap",
@@ -31,13 +31,16 @@ pub static CAP: Comparison = Comparison {
         "不能容忍旧值就选 CP：读写都需多数派确认，代价是少数派一侧不可用。不能容忍停服就选 AP：两侧都继续服务并保留并发版本，代价是应用要合并冲突。",
     ),
     strategies: &[
-        register(Text::new("Single replica on Server 2", "单副本（服务器 2）"), &["way=one-copy"]),
-        register(Text::new("Leader on Server 2, follower reads", "Leader 在服务器 2，Follower 可读"), &["way=leader"]),
-        register(Text::new("Quorum, no write-back", "多数派，读时不回写"), &["way=majority"]),
-        register(Text::new("Quorum with write-back", "多数派，读时回写"), &["way=write-back"]),
-        register(Text::new("Leader lease on Server 1", "Leader 租约（服务器 1）"), &["way=lease"]),
-        register(Text::new("Multi-leader, last write wins", "多主，最后写入者胜（LWW）"), &["way=last-write"]),
-        register(Text::new("Multi-leader, keep siblings", "多主，保留并发版本"), &["way=versions"]),
+        register(Text::new("Single replica on Server 2", "单副本（服务器 2）"), &["strategy=one-copy"]),
+        register(
+            Text::new("Leader on Server 2, follower reads", "Leader 在服务器 2，Follower 可读"),
+            &["strategy=leader"],
+        ),
+        register(Text::new("Quorum, no write-back", "多数派，读时不回写"), &["strategy=majority"]),
+        register(Text::new("Quorum with write-back", "多数派，读时回写"), &["strategy=write-back"]),
+        register(Text::new("Leader lease on Server 1", "Leader 租约（服务器 1）"), &["strategy=lease"]),
+        register(Text::new("Multi-leader, last write wins", "多主，最后写入者胜（LWW）"), &["strategy=last-write"]),
+        register(Text::new("Multi-leader, keep siblings", "多主，保留并发版本"), &["strategy=versions"]),
     ],
     searched: None,
     trials: &[
@@ -67,7 +70,7 @@ pub static CAP: Comparison = Comparison {
                 ),
                 Load::of(
                     Text::new("a partition and a slow clock", "分区，且时钟偏慢"),
-                    &["clients=write-later", "rate=s1@1ms-200000", "cut=c1,s1/c2,s2,s3@20ms"],
+                    &["clients=write-later", "rate=s1@1ms-200000", "partition=c1,s1/c2,s2,s3@20ms"],
                 ),
             ],
             columns: &[Column::Failed(LINEARIZABLE.id)],
@@ -100,7 +103,7 @@ pub static STORES: Comparison = Comparison {
         store(
             Text::new("Primary/replica, semi-sync and fenced", "主从，半同步并隔离旧主"),
             "leader-follower",
-            &["way=after-sync", "unconfirmed=wait", "reads=leader", "failover=fenced", "failover-after=150ms"],
+            &["strategy=after-sync", "unconfirmed=wait", "reads=leader", "failover=fenced", "failover-after=150ms"],
             &[&["clients=load", "requests=58", "latency-model=uniform", PARTITION_WITH_MONITOR]],
         ),
         store(
@@ -130,7 +133,7 @@ pub static STORES: Comparison = Comparison {
 };
 
 /// The failover monitor is on the majority side.
-const PARTITION_WITH_MONITOR: &str = "cut=c1,s1/c2,s2,s3,m@300ms+600ms";
+const PARTITION_WITH_MONITOR: &str = "partition=c1,s1/c2,s2,s3,m@300ms+600ms";
 const LOAD_AND_PARTITION: &[&[&str]] = &[&["clients=load", "requests=58", "latency-model=uniform", PARTITION]];
 
 const fn register(name: Text, parameters: &'static [&'static str]) -> ComparedStrategy {

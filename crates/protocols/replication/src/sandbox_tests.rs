@@ -70,7 +70,7 @@ fn concurrent_edits_survive_unless_the_last_write_wins() {
 fn random_play_costs_the_safe_settings_only_availability() {
     for link in [
         "1/leader-follower-sandbox?reads=leader",
-        "1/partitioned-register-sandbox?way=write-back",
+        "1/partitioned-register-sandbox?strategy=write-back",
         "1/quorum-store-sandbox?w=2&r=2",
         "1/merging-replicas-sandbox",
     ] {

@@ -108,7 +108,7 @@ fn crashes_and_pauses_violate_only_what_the_design_does_not_guarantee() {
     let unguaranteed: [(&str, &[&str]); 5] = [
         ("peak-shaving-sandbox", &["in-time", "not-overrun"]),
         ("service-chain-sandbox?retries=first", &["answered", "no-work-for-nobody"]),
-        ("unique-ids-sandbox?way=segments", &["in-time", "ordered"]),
+        ("unique-ids-sandbox?strategy=segments", &["in-time", "ordered"]),
         ("resharding-sandbox", &["short-wait"]),
         ("search-index-sandbox", &["bounded-lag", "saver-finds"]),
     ];

@@ -47,7 +47,7 @@ fn scenario(protocol: &'static dyn Protocol, orders: u32, picks: &[usize], fault
 
 /// A protocol's ID, with faults that name its messages.
 fn faulty(id: &'static str, messages: &[&'static str]) -> impl Strategy<Value = (&'static str, Vec<String>)> + use<> {
-    let fault = any_fault(&["cl", "c", "p1", "p2", "p3"], messages, &["cut=cl,c,p1/p2,p3", "oneway=p1,p2/c"]);
+    let fault = any_fault(&["cl", "c", "p1", "p2", "p3"], messages, &["partition=cl,c,p1/p2,p3", "oneway=p1,p2/c"]);
     (Just(id), prop::collection::vec(fault, 0..5))
 }
 

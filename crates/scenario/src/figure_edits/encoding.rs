@@ -6,7 +6,7 @@
 
 use super::run_id::RunId;
 use super::stored::{Claim, StoredEdits};
-use faultline_program::encoding;
+use faultline_link::packing::{pack, unpack};
 use faultline_protocol::annotation::{Annotation, Extra, Name, Names};
 use faultline_text::{Text, say};
 use std::sync::Arc;
@@ -55,7 +55,7 @@ pub fn encode(edits: impl Into<StoredEdits>) -> Result<Option<Arc<str>>, Text> {
         return Ok(None);
     }
     let version = VERSIONS[usize::from(!edits.claims.is_empty())];
-    Ok(Some(format!("{version}.{}", encoding::encode(&text)).into()))
+    Ok(Some(format!("{version}.{}", pack(&text)).into()))
 }
 
 /// The error is a whole message for the reader of the link.
@@ -68,9 +68,9 @@ pub fn decode(encoded: &str) -> Result<StoredEdits, Text> {
         return Err(refused(too_many()));
     }
 
-    let Some(text) = encoding::decode_within(packed, BYTES_MAX + EDITS_MAX * RUN_BYTES) else {
+    let Some(text) = unpack(packed, BYTES_MAX + EDITS_MAX * RUN_BYTES) else {
         // A second limit tells what is merely large from what is damaged.
-        let is_large = encoding::decode_within(packed, 64 * BYTES_MAX).is_some();
+        let is_large = unpack(packed, 64 * BYTES_MAX).is_some();
         return Err(if is_large { refused(too_many()) } else { DAMAGED });
     };
     if is_too_large(&text) {

@@ -29,7 +29,7 @@ fn every_kind() -> Figure {
 }
 
 fn packed(text: &str) -> String {
-    format!("1.{}", faultline_program::encoding::encode(text))
+    format!("1.{}", faultline_link::packing::pack(text))
 }
 
 #[test]

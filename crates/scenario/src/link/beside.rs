@@ -2,10 +2,11 @@
 //!
 //! Its value is a nested link: `beside=redis-lock;lease=60s;pause=c1@5s+40s`.
 
-use super::{Link, VERSION};
+use super::Link;
 use crate::Scenario;
 use crate::catalogue::Catalogue;
-use crate::parsing::{InputSlice, Read};
+use faultline_link::VERSION;
+use faultline_link::parsing::{InputSlice, Read};
 use faultline_protocol::ScenarioSpec;
 use faultline_text::Text;
 
@@ -44,7 +45,7 @@ mod tests {
 
     #[test]
     fn a_nested_link_round_trips_and_reports_errors() {
-        let text = "1/errand?patience=50ms&beside=errand;workers=3;until=5s;crash=a@3ms";
+        let text = "1/errand?timeout=50ms&beside=errand;workers=3;until=5s;crash=a@3ms";
         let link = Link::read(text, CATALOGUE).unwrap_or_else(|bad| panic!("{}", bad.sentence()));
         let beside = link.beside.clone().expect("a run beside it");
         assert_eq!((beside.values.number("workers"), beside.faults.len()), (3, 1));

@@ -4,27 +4,23 @@
 mod beside;
 mod position;
 mod read;
-mod sanitize;
 #[cfg(test)]
 mod tests;
 mod write;
 
 use super::Scenario;
 use super::catalogue::{Catalogue, Listed};
-use super::notation::{Notation, RESET, is_fault_key};
-pub use super::parsing::ParseError;
+use super::notation::{Notation, is_fault_key};
 use super::run::{Digest, Run};
+use faultline_link::Theme;
+pub use faultline_link::parsing::ParseError;
 use faultline_protocol::{Protocol, ScenarioSpec};
 use faultline_sim::fault::Fault;
 use faultline_sim::time::Instant;
 use faultline_text::say;
 use faultline_text::{Language, Text};
 pub use position::Position;
-pub use sanitize::{follows, is_invisible};
 use std::fmt;
-
-/// The version of the format; every link begins with it.
-pub const VERSION: &str = "1";
 
 /// The maximum length of a link.
 pub const BYTES_MAX: usize = 64 * 1024;
@@ -41,21 +37,14 @@ pub const KEYS: [&str; 19] = [
     "loop", "model", "digest", "packed", "about", "only",
 ];
 
-/// Whether the link format uses this key, so that no parameter may have it. Stored programs can have a parameter `RESET`.
+/// Whether the link format uses this key, so that no parameter may have it. Two faults have the names of likely parameters.
 pub fn is_reserved(key: &str) -> bool {
-    KEYS.contains(&key) || (is_fault_key(key) && key != RESET)
-}
-
-/// A colour theme that overrides the system's.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Theme {
-    Light,
-    Dark,
+    KEYS.contains(&key) || (is_fault_key(key) && !["partition", "reset"].contains(&key))
 }
 
 /// The picture that an embed shows without any controls.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Picture {
+pub enum Only {
     Messages,
     /// The messages together with the run's charts or history, if it has either.
     Panel,
@@ -82,7 +71,7 @@ const COMPARISON_VIEW: &str = "compare";
 /// How a run is drawn.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
-pub enum Diagram {
+pub enum Picture {
     /// A numbered sequence diagram of the run's [outline](crate::outline).
     Steps,
     /// A space-time diagram.
@@ -95,19 +84,19 @@ pub enum Diagram {
     Pair,
 }
 
-impl Diagram {
-    pub const ALL: [Diagram; 5] = [Diagram::Steps, Diagram::Timeline, Diagram::Subject, Diagram::Live, Diagram::Pair];
+impl Picture {
+    pub const ALL: [Picture; 5] = [Picture::Steps, Picture::Timeline, Picture::Subject, Picture::Live, Picture::Pair];
 
     /// Its key in links. It is not reserved: a parameter with this name takes precedence.
     pub const KEY: &str = "picture";
 
     pub fn word(self) -> &'static str {
         match self {
-            Diagram::Steps => "steps",
-            Diagram::Timeline => "timeline",
-            Diagram::Subject => "subject",
-            Diagram::Live => "live",
-            Diagram::Pair => "pair",
+            Picture::Steps => "steps",
+            Picture::Timeline => "timeline",
+            Picture::Subject => "subject",
+            Picture::Live => "live",
+            Picture::Pair => "pair",
         }
     }
 }
@@ -117,11 +106,6 @@ impl Diagram {
 pub struct Range {
     pub from: Option<Instant>,
     pub to: Option<Instant>,
-}
-
-/// A link without tracking parameters, stray punctuation and extra escaping. For pages that are not runs.
-pub fn without_additions(text: &str, catalogue: Catalogue) -> String {
-    sanitize::Sanitized::of(text, catalogue).text()
 }
 
 /// A parsed link.
@@ -151,9 +135,9 @@ pub struct Link {
     /// Loops the run in an embed.
     pub repeats: bool,
     /// Shows only this picture. The host page narrates the run and moves the playhead.
-    pub only: Option<Picture>,
+    pub only: Option<Only>,
     /// `None` leaves the choice to the page or the command.
-    pub picture: Option<Diagram>,
+    pub picture: Option<Picture>,
     /// The first eight hexadecimal digits of the run's digest when the link was made.
     pub digest: Option<u32>,
     /// A notice about extra text that the parser ignored.
@@ -208,12 +192,12 @@ impl Link {
     }
 
     /// The picture that it names. One that opens a comparison shows the pair, and an edited figure its steps.
-    pub fn diagram(&self) -> Option<Diagram> {
+    pub fn diagram(&self) -> Option<Picture> {
         let has_other = self.beside.is_some() || !self.compare.is_empty();
         let compares = has_other && (self.picture.is_none() || self.view.iter().any(|view| view == COMPARISON_VIEW));
         let values = &self.scenario.values;
-        let edited = (values.figure_edits().is_some() && !values.is_sandbox()).then_some(Diagram::Steps);
-        if compares { Some(Diagram::Pair) } else { self.picture.or(edited) }
+        let edited = (values.figure_edits().is_some() && !values.is_sandbox()).then_some(Picture::Steps);
+        if compares { Some(Picture::Pair) } else { self.picture.or(edited) }
     }
 
     /// The same link without its embed options.

@@ -1,7 +1,7 @@
 //! A position of the playhead: `12ms`, or `12ms*2` for the second of several events at that instant.
 
 use crate::notation::ordinal;
-use crate::parsing::{InputSlice, ParseError, Read};
+use faultline_link::parsing::{InputSlice, ParseError, Read};
 use faultline_sim::time::Instant;
 use faultline_sim::trace::{EventIndex, Trace};
 use std::fmt;

@@ -1,16 +1,17 @@
 //! The link parser. Its work is bounded, and each error gives the invalid part, its position and a fix.
 
-use super::sanitize::Sanitized;
 use super::{
-    BYTES_MAX, Diagram, FIGURE_EDITS, KEYS, Link, Picture, Position, REVEAL, Range, SECTION_BYTES_MAX, SECTIONS_MAX,
-    Theme, VERSION, beside, faults_of,
+    BYTES_MAX, FIGURE_EDITS, KEYS, Link, Only, Picture, Position, REVEAL, Range, SECTION_BYTES_MAX, SECTIONS_MAX,
+    beside, faults_of,
 };
 use crate::assumed::{self, Assumed};
 use crate::catalogue::{Catalogue, scenarios_of};
 use crate::figure_edits::encoding::ENCODED_MAX;
-use crate::notation::{FAULTS, Notation, RESET, is_fault_key};
-use crate::parsing::{InputSlice, ParseError, Read, is_near, listed, nearest};
-use crate::{About, Scenario, alias, program};
+use crate::notation::{FAULTS, Notation, is_fault_key};
+use crate::{About, Scenario, program};
+use faultline_link::Theme;
+use faultline_link::parsing::{InputSlice, ParseError, Read, is_near, listed, nearest};
+use faultline_link::{Address, Pair, Route, migration};
 use faultline_protocol::{Parameter, Protocol};
 use faultline_sim::fault::FAULTS_MAX;
 use faultline_sim::time::Instant;
@@ -34,14 +35,8 @@ impl Link {
             bad.nearest = catalogue.scenarios().next().map(|listed| listed.scenario_spec.id);
             return Err(bad);
         }
-        let start = text.find('#').map_or(0, |at| at + 1);
-        let raw = &text[start..];
-        let decoded = percent_decoded(raw);
-        read_link(InputSlice::of(&decoded), catalogue).or_else(|bad| {
-            read_sanitized(text, &decoded, catalogue).unwrap_or_else(|| {
-                let [from, to] = [bad.range.start, bad.range.end].map(|at| start + offset_in_encoded(raw, at));
-                Err(Box::new(ParseError { range: from..to, ..*bad }))
-            })
+        Address::read_located(text, |address| {
+            Ok(Link { note: address.note().map(Box::new), ..read_link(address, catalogue)? })
         })
     }
 }
@@ -54,7 +49,7 @@ fn with_figure_cut(text: &str) -> Option<String> {
     Some([before, FIGURE_EDITS, kept, after].concat())
 }
 
-/// A damaged value is no error of the link, so this drops what [`Sanitized`] would: line breaks, and trailing text.
+/// A damaged value is no error of the link, so this drops what cleaning would: line breaks, and trailing text.
 fn read_figure_edits(value: InputSlice) -> String {
     let letters = value.text().chars().filter(|letter| !letter.is_whitespace());
     let encoded: String =
@@ -62,33 +57,27 @@ fn read_figure_edits(value: InputSlice) -> String {
     encoded.trim_end_matches(['.', '_']).to_owned()
 }
 
-/// Retries with the sanitized text; `None` if sanitizing changes nothing.
-fn read_sanitized(text: &str, decoded: &str, catalogue: Catalogue) -> Option<Read<Link>> {
-    let sanitized = Sanitized::of(text, catalogue);
-    let plain = sanitized.text();
-    (plain != decoded || sanitized.is_truncated()).then(|| match read_link(InputSlice::of(&plain), catalogue) {
-        Ok(link) => Ok(Link { note: sanitized.note().map(Box::new), ..link }),
-        Err(bad) => Err(sanitized.locate(bad)),
-    })
-}
-
-fn read_link(whole: InputSlice, catalogue: Catalogue) -> Read<Link> {
-    let (path, query) = match whole.split('?') {
-        Some((path, query)) => (path, Some(query)),
-        None => (whole, None),
-    };
+fn read_link(address: &Address, catalogue: Catalogue) -> Read<Link> {
     let near = |id: &str| catalogue.nearest(id).map(|listed| listed.scenario_spec.id);
-    let id = read_version(path).map_err(|mut bad| {
-        bad.nearest = near(path.text().rsplit('/').next().unwrap_or_default());
-        bad
-    })?;
+    let path = address.path();
+    let id = match address.route() {
+        Ok(Route::Run(id)) => id,
+        Ok(_) => path.split('/').map_or(path, |(_, page)| page),
+        Err(bad) => {
+            let nearest = near(path.text().rsplit('/').next().unwrap_or_default());
+            return Err(Box::new(ParseError { nearest, ..*bad }));
+        }
+    };
+
     // Looking for a scenario that does not exist would load every protocol's chunk.
     let protocol = catalogue.protocol(id.text());
     let listed = if protocol.is_some() || id.text() == program::ID { None } else { catalogue.find(id.text()) };
     let mut link = match (listed, protocol) {
         (Some(listed), _) => Link::of_scenario(listed),
         (None, Some(protocol)) => Link::of(Scenario::of(protocol)),
-        (None, None) if id.text() == program::ID => Link::of(Scenario::of(program::read(id, query, catalogue)?)),
+        (None, None) if id.text() == program::ID => {
+            Link::of(Scenario::of(program::read(id, address.value(program::CODE), catalogue)?))
+        }
         (None, None) => {
             let nearest = near(id.text());
             let suggestion = nearest.unwrap_or("…");
@@ -101,72 +90,43 @@ fn read_link(whole: InputSlice, catalogue: Catalogue) -> Read<Link> {
             return Err(bad);
         }
     };
-    match query {
-        Some(query) if !query.text().is_empty() => read_query(&mut link, query, catalogue).map_err(|mut bad| {
+
+    if !address.query().text().is_empty() {
+        read_query(&mut link, address, catalogue).map_err(|mut bad| {
             // Searching for the nearest would load every protocol's chunk, even if a tracking parameter is the only error.
             let named = listed.or_else(|| scenarios_of(protocol?).next());
             bad.nearest = named.map(|listed| listed.scenario_spec.id).or_else(|| near(id.text()));
             bad
-        })?,
-        _ => {}
+        })?;
     }
     Ok(link)
 }
 
-/// Checks the format version and returns the rest of the path.
-fn read_version(path: InputSlice) -> Read<InputSlice> {
-    let Some((version, id)) = path.split('/') else {
-        return Err(path.bad(
-            Text::new("missing format version", "缺少格式版本号"),
-            Text::new("Start the link with 1/ and a scenario ID", "链接应以 1/ 加场景 ID 开头"),
-        ));
-    };
-    if version.text() == VERSION {
-        return Ok(id);
-    }
-    if version.text().bytes().all(|byte| byte.is_ascii_digit()) && !version.text().is_empty() {
-        return Err(version.bad(
-            say!("unsupported format version (expected {VERSION})", "不支持该格式版本（应为 {VERSION}）"),
-            Text::new(
-                "Open it on the site that created it, or in a newer release",
-                "请在生成它的站点或更新的版本中打开",
-            ),
-        ));
-    }
-    Err(version.bad(
-        Text::new("invalid format version", "格式版本号无效"),
-        Text::new("Start the link with 1/ and a scenario ID", "链接应以 1/ 加场景 ID 开头"),
-    ))
-}
-
 /// Parses the query. Faults and assumptions are parsed last, because parameters determine which nodes exist.
-fn read_query(link: &mut Link, query: InputSlice, catalogue: Catalogue) -> Read<()> {
+fn read_query(link: &mut Link, address: &Address, catalogue: Catalogue) -> Read<()> {
     let protocol = link.scenario.protocol;
     let mut seen: Vec<&str> = Vec::new();
     let mut faults: Vec<(InputSlice, InputSlice)> = Vec::new();
     let mut no_faults = false;
     let mut order = None;
     let mut assumptions = Vec::new();
-    for part in query.split_all('&') {
-        if part.text().is_empty() {
-            continue;
-        }
-        let (key, value) = match part.split('=') {
-            Some(parts) => parts,
-            None if matches!(part.text(), "embed" | "readonly" | "loop") => (part, part),
-            None => {
+    for Pair { whole: part, key, mut value } in address.pairs() {
+        if part.text() == key.text() {
+            if !matches!(part.text(), "embed" | "readonly" | "loop") {
                 return Err(
                     part.bad(Text::new("missing value", "缺少值"), Text::new("Use key=value", "请写成 key=value"))
                 );
             }
-        };
-        let name = alias::resolve(key.text(), known_keys(protocol)).unwrap_or(key.text());
-        if alias::is_retired(name) {
+            value = part;
+        }
+        if migration::is_dropped(key.text()) {
             continue;
         }
-        // Every reset has a time, and no value of a parameter does.
-        let is_parameter = name == RESET && !value.text().contains('@') && alias::parameter(protocol, name).is_some();
-        if is_fault_key(name) && !is_parameter {
+
+        // A fault that shares its key with a parameter has a time, and no value of a parameter does.
+        let name = migration::key(key.text(), known_keys(protocol)).unwrap_or(key.text());
+        let parameter = protocol.parameters().iter().find(|parameter| parameter.key == name);
+        if is_fault_key(name) && (parameter.is_none() || value.text().contains('@')) {
             if faults.len() == FAULTS_MAX {
                 return Err(part.bad(
                     say!("more than {FAULTS_MAX} faults", "故障超过 {FAULTS_MAX} 个"),
@@ -180,7 +140,7 @@ fn read_query(link: &mut Link, query: InputSlice, catalogue: Catalogue) -> Read<
             return Err(key.bad(Text::new("duplicate key", "参数重复"), Text::new("Keep only one", "请只保留一个")));
         }
         seen.push(name);
-        match protocol.parameters().iter().find(|parameter| parameter.key == name) {
+        match parameter {
             Some(parameter) => set_parameter(&mut link.scenario, parameter, value)?,
             None if name == "faults" => {
                 one_of(value, &[("none", ())])?;
@@ -192,8 +152,12 @@ fn read_query(link: &mut Link, query: InputSlice, catalogue: Catalogue) -> Read<
             None => read_option(link, part, (key, value), catalogue)?,
         }
     }
+
+    if let Some(word) = link.view.iter().find_map(|view| migration::picture(view)) {
+        link.picture = link.picture.or(Picture::ALL.into_iter().find(|picture| picture.word() == word));
+    }
     if let Some(conflict) = protocol.conflict(&link.scenario.values) {
-        return Err(query.bad(conflict, Text::new("Change one of these parameters", "请修改其中一个参数")));
+        return Err(address.query().bad(conflict, Text::new("Change one of these parameters", "请修改其中一个参数")));
     }
     let topology = protocol.topology(&link.scenario.values);
     let notation = Notation::new(protocol, &topology);
@@ -254,8 +218,8 @@ fn read_option(
         }
         "readonly" => link.readonly = one_of(value, &[("1", true), ("0", false), ("readonly", true)])?,
         "loop" => link.repeats = one_of(value, &[("1", true), ("0", false), ("loop", true)])?,
-        "only" => link.only = Some(one_of(value, &[("messages", Picture::Messages), ("panel", Picture::Panel)])?),
-        Diagram::KEY => link.picture = Some(one_of(value, &Diagram::ALL.map(|it| (it.word(), it)))?),
+        "only" => link.only = Some(one_of(value, &[("messages", Only::Messages), ("panel", Only::Panel)])?),
+        Picture::KEY => link.picture = Some(one_of(value, &Picture::ALL.map(|it| (it.word(), it)))?),
         "about" => {
             let ids: Vec<_> = link.scenario.protocol.properties().iter().map(|known| (known.id, known.id)).collect();
             link.scenario.about = Some(About::only(one_of(value, &ids)?));
@@ -269,7 +233,7 @@ fn read_option(
 
 fn known_keys(protocol: &'static dyn Protocol) -> impl Iterator<Item = &'static str> + Clone {
     let parameters = protocol.parameters().iter().map(|parameter| parameter.key);
-    let options = KEYS.into_iter().filter(|known| *known != "packed").chain([Diagram::KEY, FIGURE_EDITS]);
+    let options = KEYS.into_iter().filter(|known| *known != "packed").chain([Picture::KEY, FIGURE_EDITS]);
     parameters.chain(options).chain(FAULTS.iter().map(|(key, _)| *key))
 }
 
@@ -277,9 +241,12 @@ fn unknown_key(protocol: &'static dyn Protocol, part: InputSlice, key: InputSlic
     let name = crate::words::referred_to(protocol);
     let what = say!("not a fault, a link option or a parameter of {name}", "不是故障、链接选项或{name:#}的参数");
     match nearest(key.text(), known_keys(protocol)).filter(|suggestion| is_near(key.text(), suggestion)) {
-        Some(suggestion) => {
-            key.bad(what, say!("Did you mean “{suggestion}”?", "是否想输入“{suggestion}”？")).meaning(suggestion)
-        }
+        Some(suggestion) => key
+            .bad(
+                what,
+                say!("Did you mean “{suggestion}”? If not, remove it", "是否想输入“{suggestion}”？如果不是，请删除"),
+            )
+            .meaning(suggestion),
         None => part.bad(what, Text::new("Remove it", "请删除")).meaning(""),
     }
 }
@@ -361,72 +328,9 @@ fn read_digest(value: InputSlice) -> Read<u32> {
     }
 }
 
-/// Decodes a leading escape such as `%41`, if it is ASCII. Links contain no other characters.
-fn percent_escape(bytes: &[u8]) -> Option<u8> {
-    let [b'%', high, low, ..] = bytes else { return None };
-    let digit = |byte: &u8| (*byte as char).to_digit(16);
-    let byte = (digit(high)? * 16 + digit(low)?) as u8;
-    byte.is_ascii().then_some(byte)
-}
-
-/// Decodes ASCII percent escapes once.
-fn percent_decoded(text: &str) -> String {
-    let mut decoded = String::with_capacity(text.len());
-    let mut rest = text;
-    while let Some(at) = rest.find('%') {
-        decoded.push_str(&rest[..at]);
-        rest = &rest[at..];
-        let length = match percent_escape(rest.as_bytes()) {
-            Some(byte) => {
-                decoded.push(byte as char);
-                3
-            }
-            None => {
-                decoded.push('%');
-                1
-            }
-        };
-        rest = &rest[length..];
-    }
-    decoded.push_str(rest);
-    decoded
-}
-
-/// Maps a byte offset in the decoded text to the encoded text.
-fn offset_in_encoded(encoded: &str, decoded_offset: usize) -> usize {
-    let bytes = encoded.as_bytes();
-    let mut offset = 0;
-    for _ in 0..decoded_offset {
-        offset += if percent_escape(&bytes[offset.min(bytes.len())..]).is_some() { 3 } else { 1 };
-    }
-    offset.min(bytes.len())
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn only_valid_ascii_escapes_are_decoded_and_only_once() {
-        for (encoded, decoded) in [
-            ("1%2Fa%3fb", "1/a?b"),
-            ("%2540", "%40"),
-            ("100%", "100%"),
-            ("%zz%4", "%zz%4"),
-            ("%E4%BD%A0你", "%E4%BD%A0你"),
-        ] {
-            assert_eq!(percent_decoded(encoded), decoded);
-        }
-    }
-
-    #[test]
-    fn offsets_map_back_to_the_encoded_text() {
-        let encoded = "a%20b%40c";
-        let decoded = percent_decoded(encoded);
-        assert_eq!(decoded, "a b@c");
-        let offsets: Vec<usize> = (0..=decoded.len()).map(|at| offset_in_encoded(encoded, at)).collect();
-        assert_eq!(offsets, [0, 1, 4, 5, 8, 9]);
-    }
 
     #[test]
     fn a_time_range_may_be_open_ended() {

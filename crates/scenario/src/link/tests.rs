@@ -41,7 +41,7 @@ fn a_bare_scenario_id_opens_that_scenario() {
 
 #[test]
 fn keys_are_written_in_canonical_order() {
-    let text = "1/errand?seed=9&workers=3&patience=50ms&mood=very-bad&until=2s&drop=a:ask.1:w3&crash=a@3ms&t=12ms\
+    let text = "1/errand?seed=9&workers=3&timeout=50ms&mood=very-bad&until=2s&drop=a:ask.1:w3&crash=a@3ms&t=12ms\
                 &play=5ms-20ms&view=events,faults&compare=errand&lang=zh&theme=dark&embed=1&readonly=1&loop=1&model=1\
                 &digest=0123abcd";
     assert_eq!(read(text).to_string(), text);
@@ -91,12 +91,12 @@ fn faults_on_removed_nodes_are_dropped() {
 
 #[test]
 fn full_urls_and_percent_encoding_are_accepted() {
-    let plain = read("1/errand?crash=a@12ms&cut=a/w1@5ms+1ms");
+    let plain = read("1/errand?crash=a@12ms&partition=a/w1@5ms+1ms");
     for text in [
-        "#1/errand?crash=a@12ms&cut=a/w1@5ms+1ms",
-        "https://example.org/lab/?from=feed#1/errand?crash=a@12ms&cut=a/w1@5ms+1ms",
+        "#1/errand?crash=a@12ms&partition=a/w1@5ms+1ms",
+        "https://example.org/lab/?from=feed#1/errand?crash=a@12ms&partition=a/w1@5ms+1ms",
         "#1%2Ferrand%3Fcrash%3Da%4012ms%26cut%3Da%2fw1%405ms%2B1ms",
-        "1/errand?crash=a%4012ms&cut=a/w1@5ms%2b1ms",
+        "1/errand?crash=a%4012ms&partition=a/w1@5ms%2b1ms",
     ] {
         assert_eq!(read(text), plain, "{text}");
     }
@@ -117,7 +117,7 @@ fn errors_give_the_invalid_part_its_range_and_the_nearest_scenario() {
         ("1/errand?seed=1&seed=2", "seed", "errand-done"),
         ("1/errand-lost?sead=1", "sead", "errand-lost"),
         ("1/errand?workers=5", "5", "errand-done"),
-        ("1/errand?patience=2s", "2s", "errand-done"),
+        ("1/errand?timeout=2s", "2s", "errand-done"),
         ("1/errand?mood=so-so", "so-so", "errand-done"),
         ("1/errand?workers=4&mood=very-bad", "workers=4&mood=very-bad", "errand-done"),
         ("1/errand?crash=w3@1ms", "w3", "errand-done"),
@@ -174,7 +174,7 @@ fn size_limits_are_enforced() {
 fn a_typical_link_of_twelve_faults_is_short() {
     let mut values = Values::defaults(Errand.parameters());
     values.set("workers", Value::Number(4));
-    let text = "1/errand?seed=7&workers=4&crash=a@after:ask.1:w1&restart=a@40ms&pause=w1@3ms+20ms&cut=a/w1,w2@5ms+10ms\
+    let text = "1/errand?seed=7&workers=4&crash=a@after:ask.1:w1&restart=a@40ms&pause=w1@3ms+20ms&partition=a/w1,w2@5ms+10ms\
                 &oneway=a/w3@5ms+10ms&drop=a:ask.1:w1&twice=a:ask.1:w2+3ms&delay=a:ask.1:w3+30ms&slow=a:w1@5ms+10ms~3ms\
                 &jump=w1@5ms-30s&rate=w2@5ms+5000&do=w1@12ms:lose-note.1";
     let link = read(text);
@@ -200,7 +200,7 @@ fn schedules_round_trip() {
 
 #[test]
 fn removing_nodes_removes_their_faults_and_actions() {
-    let mut scenario = read("1/errand?workers=4&crash=w1@2ms&crash=w4@2ms&cut=a/w3,w4@5ms+10ms").scenario;
+    let mut scenario = read("1/errand?workers=4&crash=w1@2ms&crash=w4@2ms&partition=a/w3,w4@5ms+10ms").scenario;
     scenario.set("workers", Value::Number(2));
     assert_eq!(Link::of(scenario.clone()).to_string(), "1/errand?crash=w1@2ms");
     assert_eq!(scenario.faults.len(), 1);
@@ -248,7 +248,7 @@ fn link() -> impl Strategy<Value = Link> {
                 let mut scenario = Scenario { seed, until: Span::micros(until), ..Scenario::of(&Errand) };
                 scenario.version = version;
                 scenario.values.set("workers", Value::Number(values.0));
-                scenario.values.set("patience", Value::Time(Span::millis(values.1)));
+                scenario.values.set("timeout", Value::Time(Span::millis(values.1)));
                 scenario.values.set("mood", Value::Choice(if values.2 && values.0 < 4 { "very-bad" } else { "good" }));
                 let topology = Errand.topology(&scenario.values);
                 let notation = Notation::new(&Errand, &topology);

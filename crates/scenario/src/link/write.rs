@@ -1,10 +1,11 @@
 //! The canonical text form of a link.
 
-use super::{Diagram, FIGURE_EDITS, Link, Picture, Theme, VERSION, beside, faults_of};
+use super::{FIGURE_EDITS, Link, Only, Picture, beside, faults_of};
 use crate::catalogue::{Listed, scenarios_of};
 use crate::notation::Notation;
 use crate::program::CODE;
 use crate::{About, SEED_DEFAULT, UNTIL_DEFAULT};
+use faultline_link::{Theme, VERSION};
 use faultline_protocol::Values;
 use faultline_text::Language;
 use std::fmt;
@@ -80,13 +81,13 @@ impl Link {
             parts.push("loop=1".to_owned());
         }
         match self.only {
-            Some(Picture::Messages) => parts.push("only=messages".to_owned()),
-            Some(Picture::Panel) => parts.push("only=panel".to_owned()),
+            Some(Only::Messages) => parts.push("only=messages".to_owned()),
+            Some(Only::Panel) => parts.push("only=panel".to_owned()),
             None => {}
         }
         let protocol = self.scenario.protocol;
-        if let Some(picture) = self.picture.filter(|_| self.scenario.values.get(Diagram::KEY).is_none()) {
-            parts.push(format!("{}={}", Diagram::KEY, picture.word()));
+        if let Some(picture) = self.picture.filter(|_| self.scenario.values.get(Picture::KEY).is_none()) {
+            parts.push(format!("{}={}", Picture::KEY, picture.word()));
         }
         if self.digest.is_some() || self.scenario.version != protocol.version() || self.scenario.own_source().is_some()
         {

@@ -87,7 +87,7 @@ fn every_kind_of_fault_is_narrated_in_full_sentences_without_node_ids() {
         "power=w1@3ms",
         "restart=w1@3ms&crash=w1@1ms",
         "pause=w1@1ms+9ms",
-        "cut=a/w1@1ms+9ms",
+        "partition=a/w1@1ms+9ms",
         "oneway=a/w1@1ms+9ms",
         "twice=a:ask.1:w1+3ms",
         "delay=a:ask.1:w1+30ms",

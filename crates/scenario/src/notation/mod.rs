@@ -6,7 +6,7 @@
 //! | `power=c@12ms~2` | c loses power; its first two unsynced writes survive |
 //! | `restart=c@40ms` | c restarts |
 //! | `pause=p1@3ms+20ms` | p1 pauses for 20 ms |
-//! | `cut=c/p1,p2@5ms+10ms` | a partition between groups; permanent without `+…` |
+//! | `partition=c/p1,p2@5ms+10ms` | a partition between groups; permanent without `+…` |
 //! | `oneway=c/p1@5ms` | a one-way partition: messages from the first group to the others are dropped |
 //! | `reset=c/p1@5ms` | the connection between c and p1 is reset |
 //! | `reset=c/db@5ms~2` | only that of the second of c's open transactions |
@@ -36,7 +36,7 @@ pub use order::ACTIONS;
 
 pub(crate) use write::qualified_kind;
 
-use super::parsing::{InputSlice, Read};
+use faultline_link::parsing::{InputSlice, Read};
 use faultline_protocol::Protocol;
 use faultline_sim::fault::{Fault, InjectionPoint};
 use faultline_sim::name::Anchor;
@@ -52,7 +52,7 @@ pub const FAULTS: [(&str, &str); 16] = [
     ("power", "power=c@12ms~2"),
     ("restart", "restart=c@40ms"),
     ("pause", "pause=p1@3ms+20ms"),
-    ("cut", "cut=c/p1,p2@5ms+10ms"),
+    ("partition", "partition=c/p1,p2@5ms+10ms"),
     ("oneway", "oneway=c/p1@5ms+10ms"),
     (RESET, "reset=c/p1@5ms"),
     ("drop", "drop=c:commit.1:p1*2"),

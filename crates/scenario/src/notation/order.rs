@@ -2,7 +2,7 @@
 //! prefix.
 
 use super::Notation;
-use crate::parsing::{InputSlice, Read};
+use faultline_link::parsing::{InputSlice, Read};
 use faultline_sim::fault::Fault;
 use faultline_sim::schedule::{SCHEDULE_MAX, Schedule, Scheduled};
 use faultline_sim::trace::NodeId;
@@ -97,7 +97,7 @@ impl Notation<'_> {
     }
 }
 
-fn invalid_action(slice: InputSlice) -> Box<crate::parsing::ParseError> {
+fn invalid_action(slice: InputSlice) -> Box<faultline_link::parsing::ParseError> {
     let examples = ACTIONS.map(|(_, example)| example).join(", ");
     let examples_zh = ACTIONS.map(|(_, example)| example).join("、");
     slice.bad(

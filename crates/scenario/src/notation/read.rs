@@ -1,8 +1,8 @@
 //! The fault parser. Each error points to the exact part that is invalid.
 
 use super::{FAULTS, Notation, RESET};
-use crate::alias;
-use crate::parsing::{InputSlice, ParseError, Read, is_near, listed, nearest};
+use faultline_link::migration;
+use faultline_link::parsing::{InputSlice, ParseError, Read, is_near, listed, nearest};
 use faultline_sim::choice::{ChoiceKind, Pick};
 use faultline_sim::clock::RATE_ERROR_MAX_PPM;
 use faultline_sim::fault::{Fault, GROUPS_MAX, InjectionPoint};
@@ -19,7 +19,7 @@ const SESSIONS_MAX: u64 = 200;
 impl Notation<'_> {
     pub(crate) fn read_fault(&self, key: InputSlice, value: InputSlice) -> Read<Fault> {
         let keys = FAULTS.iter().map(|(key, _)| *key);
-        match alias::resolve(key.text(), keys.clone()).unwrap_or(key.text()) {
+        match migration::key(key.text(), keys.clone()).unwrap_or(key.text()) {
             "crash" => self.target(value).map(|(node, point)| Fault::Crash { node, injection_point: point }),
             "restart" => self.target(value).map(|(node, point)| Fault::Restart { node, injection_point: point }),
             "power" => {
@@ -34,7 +34,7 @@ impl Notation<'_> {
                 let lasting = lasting.time()?;
                 self.target(value).map(|(node, point)| Fault::Pause { node, injection_point: point, lasting })
             }
-            "cut" => self.partition(value, false),
+            "partition" => self.partition(value, false),
             "oneway" => self.partition(value, true),
             RESET => self.reset(value),
             "drop" => self.message(value).map(|message| Fault::Drop { message }),
@@ -238,7 +238,7 @@ impl Notation<'_> {
 
     /// `c/p1,p2@5ms+10ms`
     fn partition(&self, value: InputSlice, one_way: bool) -> Read<Fault> {
-        let key = if one_way { "oneway" } else { "cut" };
+        let key = if one_way { "oneway" } else { "partition" };
         let (sides, when) = value.split('@').ok_or_else(|| incomplete(key, value))?;
         let (at, lasting) = self.interval(when)?;
         let mut groups: Vec<Vec<NodeId>> = Vec::new();
@@ -309,7 +309,7 @@ impl Notation<'_> {
         let keys = declared.map(|custom_fault| custom_fault.key);
         let custom_fault = self
             .protocol
-            .custom_fault(alias::resolve(key.text(), keys.clone()).unwrap_or(key.text()))
+            .custom_fault(migration::key(key.text(), keys.clone()).unwrap_or(key.text()))
             .ok_or_else(|| self.unknown(key, keys))?;
         if !(custom_fault.applies)(node, self.topology) {
             let name = self.topology.display_name(node);

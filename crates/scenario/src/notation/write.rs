@@ -24,7 +24,7 @@ impl Notation<'_> {
                 format!("pause={}+{lasting}", self.format_target(*node, injection_point))
             }
             Fault::Partition { groups, one_way, at, lasting } => {
-                let key = if *one_way { "oneway" } else { "cut" };
+                let key = if *one_way { "oneway" } else { "partition" };
                 let sides: Vec<String> = groups.iter().map(|group| self.names(group)).collect();
                 format!("{key}={}@{at}{}", sides.join("/"), duration_suffix(*lasting))
             }

@@ -185,7 +185,7 @@ impl<'a> Source<'a> {
         let run = self.run;
         let Some(fault) = run.scenario.faults.get(usize::from(index)) else { return String::new() };
         let written = Notation::new(run.scenario.protocol, &run.topology).write(fault);
-        written.split('=').next().unwrap_or_default().to_owned()
+        faultline_link::migration::hashed_key(written.split('=').next().unwrap_or_default()).to_owned()
     }
 
     fn content_of_message(self, seed: u32, index: MessageIndex) -> u32 {

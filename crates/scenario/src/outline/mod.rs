@@ -51,7 +51,7 @@ pub use labels::titled;
 pub(crate) use names::name_in_steps;
 
 use crate::edits::Edit;
-use crate::link::Diagram;
+use crate::link::Picture;
 use crate::ownership::{Colour, Ownership};
 use crate::run::Run;
 use crate::story::{EVENTS_MAX, Story};
@@ -571,8 +571,8 @@ impl Outline {
     }
 
     /// The event at which the page opens. A subject alone opens where its figure is, unless a failure has to be in view.
-    pub fn opening_event(&self, run: &Run, picture: Diagram) -> EventIndex {
-        if picture == Diagram::Subject && run.failed().is_none() {
+    pub fn opening_event(&self, run: &Run, picture: Picture) -> EventIndex {
+        if picture == Picture::Subject && run.failed().is_none() {
             self.subject_event(run)
         } else {
             self.resting_event(run)
@@ -615,8 +615,8 @@ impl Outline {
     }
 
     /// Whether a picture of it ends in a closing row, so that a page needs no other outcome.
-    pub fn ends_in_outcome(&self, picture: Diagram) -> bool {
-        picture != Diagram::Subject && self.verdict().is_some()
+    pub fn ends_in_outcome(&self, picture: Picture) -> bool {
+        picture != Picture::Subject && self.verdict().is_some()
     }
 
     /// Whether the closing row states a property's verdict.

@@ -11,8 +11,8 @@ use crate::assumed::in_force;
 use crate::catalogue::Catalogue;
 use crate::link::is_reserved;
 use crate::notation::Notation;
-use crate::parsing::{InputSlice, Read};
 use crate::window::long_enough;
+use faultline_link::parsing::{InputSlice, Read};
 pub use faultline_program::examples::{EXAMPLES, Example, TEMPLATE};
 pub use faultline_program::preemption::PREEMPT;
 pub use faultline_program::specification::Specification;
@@ -80,12 +80,10 @@ pub fn erased_evidence(scenario: &Scenario) -> Vec<Warning> {
     faultline_program::erased_evidence(&topology, &can_crash)
 }
 
-/// The program in a link's query.
-pub(crate) fn read(path: InputSlice, query: Option<InputSlice>, catalogue: Catalogue) -> Read<&'static dyn Protocol> {
-    let mut pairs = query.into_iter().flat_map(|query| query.split_all('&')).filter_map(|part| part.split('='));
-    let code = pairs.find(|(key, _)| key.text() == CODE).map(|(_, code)| code);
+/// The program that a link's `code` carries.
+pub(crate) fn read(path: InputSlice, code: Option<InputSlice>, catalogue: Catalogue) -> Read<&'static dyn Protocol> {
     let decoded = |code: InputSlice| {
-        faultline_program::encoding::decode(code.text()).ok_or_else(|| {
+        faultline_link::packing::unpack(code.text(), faultline_program::SOURCE_BYTES).ok_or_else(|| {
             code.bad(
                 Text::new("the program is truncated or corrupted", "程序不完整或已损坏"),
                 Text::new("Ask for the full link or the .py file", "请向分享者索取完整链接或 .py 文件"),

@@ -5,7 +5,8 @@
 //! is stored with its old version. `static/study/notices.js` does the same for the course's answers.
 
 use super::{CODE, compile, marks};
-use faultline_program::{LANGUAGE_VERSION, changed_lines, encoding};
+use faultline_link::{Address, packing};
+use faultline_program::{LANGUAGE_VERSION, changed_lines};
 use faultline_text::{Language, Text};
 use serde::Serialize;
 
@@ -24,21 +25,19 @@ struct Notice {
     version: u16,
 }
 
-fn value_of<'a>(link: &'a str, key: &str) -> Option<&'a str> {
-    link.split(['?', '&']).find_map(|part| part.strip_prefix(key)?.strip_prefix('='))
-}
-
 /// The version of the language that the program in a link was written for. The page and the command line always write
 /// `model` beside `code`, so a link without it is taken to be old.
 pub fn version_of(link: &str) -> u16 {
-    let stated = value_of(link, "model").and_then(|model| model.parse().ok());
-    value_of(link, CODE).map_or(LANGUAGE_VERSION, |_| stated.unwrap_or(FIRST_VERSION))
+    let address = Address::of(link);
+    let stated = address.value("model").and_then(|model| model.text().parse().ok());
+    address.value(CODE).map_or(LANGUAGE_VERSION, |_| stated.unwrap_or(FIRST_VERSION))
 }
 
 /// The program of an older link, if it no longer compiles.
 pub fn refused_source(link: &str) -> Option<String> {
-    let code = value_of(link, CODE).filter(|_| version_of(link) < LANGUAGE_VERSION)?;
-    encoding::decode(code).filter(|source| compile(source).is_err())
+    let address = Address::of(link);
+    let code = address.value(CODE).filter(|_| version_of(link) < LANGUAGE_VERSION)?;
+    packing::unpack(code.text(), faultline_program::SOURCE_BYTES).filter(|source| compile(source).is_err())
 }
 
 impl Notices {
@@ -112,7 +111,7 @@ mod tests {
     #[test]
     fn only_an_older_link_gives_up_a_program_that_does_not_compile() {
         let refused = SOURCE.replace("main", "__str__");
-        let link = |source: &str, model: u16| format!("1/own?model={model}&code={}", encoding::encode(source));
+        let link = |source: &str, model: u16| format!("1/own?model={model}&code={}", packing::pack(source));
         assert_eq!(refused_source(&link(&refused, 1)).as_ref(), Some(&refused));
         assert_eq!(refused_source(&link(&refused, LANGUAGE_VERSION)), None);
         assert_eq!(refused_source(&link(SOURCE, 1)), None);

@@ -35,12 +35,12 @@ fn faults_are_described_in_both_languages() {
         ),
         ("pause=w1@1500us+2s", "Pause Worker 1 for 2 s at 1.5 ms", "工作节点 1 在 1.5 ms 时停顿 2 s"),
         (
-            "cut=a/w1,w2@5ms+10ms",
+            "partition=a/w1,w2@5ms+10ms",
             "Partition Caller from Worker 1 and Worker 2 at 5 ms for 10 ms",
             "从 5 ms 起，调用方与工作节点 1、工作节点 2 之间网络分区，持续 10 ms",
         ),
         (
-            "cut=a/w1/w2@5ms",
+            "partition=a/w1/w2@5ms",
             "Partition the network (Caller | Worker 1 | Worker 2) at 5 ms, permanently",
             "从 5 ms 起，网络分区（调用方 | 工作节点 1 | 工作节点 2），不再恢复",
         ),

@@ -4,11 +4,11 @@ use super::{Bounds, Budget, Found, Progress, Search, SearchParameters, SearchSta
 use crate::Verdicts;
 use crate::searchable;
 use faultline_check::{Property, PropertyKind};
+use faultline_link::parsing::{InputSlice, Read, listed};
 use faultline_scenario::Scenario;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::{Link, Position};
 use faultline_scenario::notation::Notation;
-use faultline_scenario::parsing::{InputSlice, Read, listed};
 use faultline_scenario::program::{Warning, unreached_lines};
 use faultline_sim::time::Instant;
 use faultline_sim::trace::EventIndex;

@@ -9,9 +9,9 @@ use crate::fault_injection::{self, FaultInjectionReport, SearchRequest, SearchSt
 use crate::share::Share;
 use crate::teaching::{self, mistakes};
 use faultline_check::{Property, PropertyKind};
+use faultline_link::parsing::Read;
 use faultline_scenario::Scenario;
 use faultline_scenario::catalogue::Catalogue;
-use faultline_scenario::parsing::Read;
 use faultline_sim::time::Instant;
 
 /// The number of walks with a deliberate mistake: about [`super::STEPS_MAX`] steps, including shrinking.

@@ -1,9 +1,9 @@
 //! What a sweep varies: a parameter of the protocol, or the longest duration of a fault.
 
 use crate::default_search::{Outage, OutageKind};
+use faultline_link::parsing::{InputSlice, Read, listed};
 use faultline_protocol::{Parameter, Value};
 use faultline_scenario::Scenario;
-use faultline_scenario::parsing::{InputSlice, Read, listed};
 use faultline_sim::time::Span;
 use faultline_text::{Text, say};
 use serde::{Deserialize, Serialize};

@@ -4,11 +4,11 @@ use crate::interview::Alternatives;
 use faultline_chapters::live::Outcome;
 use faultline_chapters::{Chapter, asking};
 use faultline_figure::subject::suited_to;
+use faultline_link::parsing::Read;
 use faultline_picture::thumbnail::Thumbnail;
 use faultline_scenario::Scenario;
 use faultline_scenario::catalogue::Catalogue;
-use faultline_scenario::link::{Diagram, LESSON, Link, Picture};
-use faultline_scenario::parsing::Read;
+use faultline_scenario::link::{LESSON, Link, Only, Picture};
 use faultline_scenario::run::Run;
 use std::collections::BTreeMap;
 
@@ -24,7 +24,7 @@ impl Staged {
     /// A first lesson has the plain flow. One about load or placement shows the system itself, unless its link names a picture.
     fn lesson(mut link: Link) -> Staged {
         let run = Run::of(link.scenario.clone());
-        link.picture.get_or_insert(if suited_to(&run) == Diagram::Steps { Diagram::Steps } else { Diagram::Live });
+        link.picture.get_or_insert(if suited_to(&run) == Picture::Steps { Picture::Steps } else { Picture::Live });
         link.view.push(LESSON.to_owned());
         Staged { id: "calm", link, run }
     }
@@ -32,25 +32,25 @@ impl Staged {
     /// Captions describe messages, so a run about load has the timeline beside its charts, unless its link names a picture.
     fn of(id: &'static str, mut link: Link) -> Staged {
         let run = Run::of(link.scenario.clone());
-        link.picture.get_or_insert(if suited_to(&run) == Diagram::Steps { Diagram::Steps } else { Diagram::Timeline });
+        link.picture.get_or_insert(if suited_to(&run) == Picture::Steps { Picture::Steps } else { Picture::Timeline });
         Staged { id, link, run }
     }
 
     /// Its frame, with the columns of another run that the reader can switch to.
     pub fn alternating_with(&self, other: &Staged) -> Link {
-        let has_steps = self.link.picture == Some(Diagram::Steps);
+        let has_steps = self.link.picture == Some(Picture::Steps);
         let is_related = has_steps && self.link.scenario.shares_names_with(&other.link.scenario);
         Link { beside: is_related.then(|| other.link.scenario.clone()), ..self.bare() }
     }
 
     /// The link that shows it as a pair with the run before it.
     pub fn after(&self, other: &Staged) -> Link {
-        Link { picture: Some(Diagram::Pair), beside: Some(other.link.scenario.clone()), ..self.link.clone() }
+        Link { picture: Some(Picture::Pair), beside: Some(other.link.scenario.clone()), ..self.link.clone() }
     }
 
     /// The link for a frame without controls or narration, which the chapter provides.
     pub fn bare(&self) -> Link {
-        Link { readonly: true, only: self.link.only.or(Some(Picture::Messages)), ..self.link.clone() }
+        Link { readonly: true, only: self.link.only.or(Some(Only::Messages)), ..self.link.clone() }
     }
 }
 

@@ -2,10 +2,10 @@
 
 use crate::document::Document;
 use faultline_index::interview::{STOPS, Table};
+use faultline_link::parsing::Read;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::figures::named;
 use faultline_scenario::link::Link;
-use faultline_scenario::parsing::Read;
 use faultline_scenario::run::Run;
 use faultline_text::Text;
 use maud::{Markup, html};

@@ -6,7 +6,7 @@ use faultline_catalogue::CATALOGUE;
 use faultline_chapters::{CHAPTERS, Step};
 use faultline_export::{Export, Form};
 use faultline_figure::subject::suited_to;
-use faultline_scenario::link::{Diagram, Link};
+use faultline_scenario::link::{Link, Picture};
 use faultline_scenario::outline::{Outline, RowKind};
 use faultline_scenario::run::Run;
 use faultline_sim::fault::Fault;
@@ -140,7 +140,7 @@ fn a_first_lesson_has_the_plain_flow() {
         let run = Run::of(link.scenario);
         let is_fault = |fault: &Fault| !matches!(fault, Fault::CustomFault { key: "join", .. });
         problems.extend(run.scenario.faults.iter().any(is_fault).then(|| format!("{id} has a fault")));
-        if link.picture.unwrap_or(suited_to(&run)) != Diagram::Steps {
+        if link.picture.unwrap_or(suited_to(&run)) != Picture::Steps {
             continue;
         }
 

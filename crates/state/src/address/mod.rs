@@ -11,10 +11,10 @@ use super::shared::Shared;
 use super::{Browser, PlayerState, Route, ScenarioHandle, Section, State, Theme, partial_run, presenting};
 use faultline_figure::subject::suited_to;
 use faultline_figure::talk::Talk;
+use faultline_link::{Address, Route as Named};
 use faultline_scenario::catalogue::{Catalogue, Listed};
-use faultline_scenario::link::{self, Diagram, Link};
+use faultline_scenario::link::{self, Link, Picture};
 use faultline_scenario::live::Guide;
-use faultline_scenario::parsing::ParseError;
 use faultline_scenario::run::Run;
 use faultline_shop::Design;
 use faultline_sim::time::Instant;
@@ -33,7 +33,7 @@ const COMPARISON: &str = "1/compare/";
 /// The history checker's address; a short packed history may follow it.
 pub const HISTORY: &str = "1/history/";
 
-/// The SQL page's address. The page reads the query itself, which keeps that code out of the initial load.
+/// The SQL page's address.
 pub const SQL: &str = "1/sql";
 
 /// The value of `view` that starts the default search.
@@ -103,79 +103,54 @@ pub fn visit(state: &State, text: &str) -> State {
     next.stage = None;
     // The live region must not keep an announcement from the previous page.
     next.say(Text::NONE);
-    let (path, query) = text.split_once('?').unwrap_or((text, ""));
-    if matches!(path, "" | "1" | FRONT) {
-        if stays_embedded(state) || has_embed_flag(query) {
-            // An embed shows a run, never the table of contents.
-            return visit(state, &format!("{FRONT}{}?{query}", opening().scenario_spec.id));
+
+    let address = Address::of(text);
+    let page = match address.route() {
+        // An embed shows a run, never the table of contents.
+        Ok(Named::Front) if stays_embedded(state) || address.is_embed() => {
+            return visit(state, &format!("{FRONT}{}?{}", opening().scenario_spec.id, address.query().text()));
         }
-        front(&mut next, query);
-        return next;
+        Ok(Named::Front) => {
+            front(&mut next, &address);
+            return next;
+        }
+        Ok(Named::Comparison(id)) => comparison::find(id).map(Route::Comparison).map_err(|bad| address.locate(bad)),
+        Ok(Named::History(packed)) => Ok(Route::History(packed.into())),
+        Ok(Named::Shop) => Design::read(text).map(|design| Route::Shop(Shared::new(design))),
+        Ok(Named::Sql) => Ok(Route::Sql(text.into())),
+        Ok(Named::Talk) => match Talk::read(text, CATALOGUE) {
+            Ok(talk) => {
+                present(&mut next, talk);
+                return next;
+            }
+            Err(problem) => Err(problem),
+        },
+        // The reader of runs suggests a scenario for a path that names nothing.
+        Ok(Named::Run(_)) | Err(_) => match Link::read(text, CATALOGUE) {
+            Ok(link) => {
+                open(&mut next, link);
+                return next;
+            }
+            Err(problem) => Err(problem),
+        },
+    };
+
+    // The other pages have no run, so the current one pauses.
+    if page.is_ok() {
+        set_appearance(&mut next, address.language(), address.theme());
     }
-    if Talk::is_named_by(text) {
-        talk(&mut next, text);
-        return next;
-    }
-    if let Some(id) = path.strip_prefix(COMPARISON) {
-        compare(&mut next, state, text, id);
-        return next;
-    }
-    if path == faultline_shop::PATH {
-        design(&mut next, state, text);
-        return next;
-    }
-    if let Some(packed) = path.strip_prefix(HISTORY).or((path == "1/history").then_some("")) {
-        show(&mut next, query, Route::History(packed.into()));
-        return next;
-    }
-    if path == SQL {
-        show(&mut next, query, Route::sql(query));
-        return next;
-    }
-    match Link::read(text, CATALOGUE) {
-        Ok(link) => open(&mut next, link),
-        Err(problem) => show_error(&mut next, state, text, *problem),
-    }
+    next.player.playing = false;
+    next.frame.embedded = stays_embedded(state) || address.is_embed();
+    next.route = page.unwrap_or_else(|problem| Route::InvalidLink { text: text.into(), problem: Rc::new(*problem) });
     next
 }
 
-/// Shows the error page for an invalid address.
-fn show_error(next: &mut State, state: &State, text: &str, problem: ParseError) {
-    if let Some(stripped) = without_additions(text) {
-        *next = visit(state, &stripped);
-        return;
-    }
-    let query = text.split_once('?').map_or("", |(_, query)| query);
-    next.player.playing = false;
-    next.frame.embedded = stays_embedded(state) || has_embed_flag(query);
-    next.route = Route::InvalidLink { text: text.into(), problem: Rc::new(problem) };
-}
-
-/// Strips what other sites appended to the address of a page without a run. Run links handle that themselves.
-fn without_additions(text: &str) -> Option<String> {
-    let stripped = link::without_additions(text, CATALOGUE);
-    let path = stripped.split('?').next().unwrap_or_default();
-    let compares = path.strip_prefix(COMPARISON).is_some_and(|id| comparison::find(&stripped, id).is_ok());
-    (stripped != text
-        && (compares || Talk::is_named_by(&stripped) || matches!(path, "1" | FRONT | faultline_shop::PATH)))
-    .then_some(stripped)
-}
-
 /// Presents a talk from its first scene.
-fn talk(next: &mut State, text: &str) {
-    let stripped = link::without_additions(text, CATALOGUE);
-    match Talk::read(&stripped, CATALOGUE) {
-        Ok(talk) => {
-            next.frame = Default::default();
-            set_appearance(next, talk.language, talk.theme);
-            next.talk = Rc::new(talk);
-            presenting::show(next, 0, &Default::default(), false);
-        }
-        Err(problem) => {
-            next.player.playing = false;
-            next.route = Route::InvalidLink { text: stripped.into(), problem: Rc::new(*problem) };
-        }
-    }
+fn present(state: &mut State, talk: Talk) {
+    state.frame = Default::default();
+    set_appearance(state, talk.language, talk.theme);
+    state.talk = Rc::new(talk);
+    presenting::show(state, 0, &Default::default(), false);
 }
 
 /// Opens a scene of a talk, paused at its start unless it is Live.
@@ -185,7 +160,7 @@ pub fn open_scene(state: &mut State, link: Link) {
     let preferred = state.preferred_picture.take();
     open(state, link);
     state.player.history.is_demonstration = false;
-    state.picture = Some(state.chosen_diagram());
+    state.picture = Some(state.chosen_picture());
     state.preferred_picture = preferred;
     if state.player.is_live() {
         return;
@@ -197,48 +172,10 @@ pub fn open_scene(state: &mut State, link: Link) {
     }
 }
 
-/// Shows a comparison.
-fn compare(next: &mut State, state: &State, text: &str, id: &str) {
-    let query = text.split_once('?').map_or("", |(_, query)| query);
-    match comparison::find(text, id) {
-        Ok(comparison) => show(next, query, Route::Comparison(comparison)),
-        Err(problem) => show_error(next, state, text, *problem),
-    }
-}
-
-/// Shows a design of the shop.
-fn design(next: &mut State, state: &State, text: &str) {
-    match Design::read(text) {
-        Ok(design) => show(next, text.split_once('?').map_or("", |(_, query)| query), Route::Shop(Shared::new(design))),
-        Err(problem) => show_error(next, state, text, *problem),
-    }
-}
-
 /// The address of a design, with the embed flag.
 fn of_design(design: &Design, embed: &str) -> String {
     let link = design.to_string();
     if link.contains('?') { link + &embed.replace('?', "&") } else { link + embed }
-}
-
-/// Shows a page without a run, and pauses the current run.
-fn show(state: &mut State, query: &str, route: Route) {
-    read_appearance(state, query);
-    state.player.playing = false;
-    state.frame.embedded = stays_embedded(state) || has_embed_flag(query);
-    state.route = route;
-}
-
-/// Applies the language and theme of a query string.
-fn read_appearance(state: &mut State, query: &str) {
-    for part in query.split('&') {
-        match part {
-            "lang=en" => state.language = Language::English,
-            "lang=zh" => state.language = Language::SimplifiedChinese,
-            "theme=light" => state.theme = Theme::Light,
-            "theme=dark" => state.theme = Theme::Dark,
-            _ => {}
-        }
-    }
 }
 
 /// Whether this is an embed in a host page. It keeps its embed and read-only flags across navigation, so the host's
@@ -247,13 +184,8 @@ fn stays_embedded(state: &State) -> bool {
     state.frame.embedded && state.framed
 }
 
-/// Whether a query has the embed flag, even if the link is invalid.
-fn has_embed_flag(query: &str) -> bool {
-    query.split('&').any(|part| matches!(part, "embed" | "embed=1"))
-}
-
-fn front(state: &mut State, query: &str) {
-    read_appearance(state, query);
+fn front(state: &mut State, address: &Address) {
+    set_appearance(state, address.language(), address.theme());
     if state.route != Route::Front {
         state.route = Route::Front;
         show_on_front(state, FRONT_SANDBOX);
@@ -286,21 +218,18 @@ fn begin(state: &mut State) {
 }
 
 /// Applies a link's language and theme.
-fn set_appearance(state: &mut State, language: Option<Language>, theme: Option<link::Theme>) {
+fn set_appearance(state: &mut State, language: Option<Language>, theme: Option<faultline_link::Theme>) {
     state.language = language.unwrap_or(state.language);
     state.theme = match theme {
         None => state.theme,
-        Some(link::Theme::Light) => Theme::Light,
-        Some(link::Theme::Dark) => Theme::Dark,
+        Some(faultline_link::Theme::Light) => Theme::Light,
+        Some(faultline_link::Theme::Dark) => Theme::Dark,
     };
 }
 
 fn open(state: &mut State, mut link: Link) {
     let opens_comparison = link.diagram() != link.picture;
     link.picture = link.diagram();
-    if link.view.iter().any(|key| key == Section::Topology.key()) {
-        link.picture.get_or_insert(Diagram::Live);
-    }
 
     let shown = &state.player.run.scenario;
     let is_same_figure = *shown == link.scenario && shown.values.figure_edits() == link.scenario.values.figure_edits();
@@ -424,11 +353,8 @@ pub fn of(state: &State) -> String {
         Route::InvalidLink { text, .. } => text.to_string(),
         Route::Comparison(comparison) => [COMPARISON, comparison.0.id, embed].concat(),
         Route::Shop(design) => of_design(design, embed),
-        Route::History(packed) => match state.route.sql_query() {
-            Some("") => SQL.to_owned(),
-            Some(query) => [SQL, "?", query].concat(),
-            None => [HISTORY, packed, embed].concat(),
-        },
+        Route::History(packed) => [HISTORY, packed, embed].concat(),
+        Route::Sql(link) => link.to_string(),
         Route::Scenario => {
             let player = &state.player;
             if let Some(beside) = &player.saved_run {
@@ -488,7 +414,7 @@ fn link_of(state: &State) -> Link {
         link.compare = compared.map(|run| run.scenario.protocol).collect()
     }
     // The recipient of a counterexample has no run of their own to compare it with.
-    if player.saved_run.is_some() && state.chosen_diagram() == Diagram::Pair {
+    if player.saved_run.is_some() && state.chosen_picture() == Picture::Pair {
         let is_implied = |other: &&Run| player.run.counterpart().is_some_and(|it| it.scenario == other.scenario);
         link.beside = player.other_run().filter(|other| !is_implied(other)).map(|other| other.scenario.clone());
     }
@@ -521,7 +447,7 @@ pub fn full_page_link(state: &State, usual: Language) -> String {
 /// The link to share, with the run's digest and optionally the playhead's position.
 pub fn to_share(state: &State, from_here: bool) -> Link {
     let at = from_here.then(|| state.player.position());
-    let mut link = Link { picture: Some(state.chosen_diagram()), ..link_of(state) };
+    let mut link = Link { picture: Some(state.chosen_picture()), ..link_of(state) };
 
     // The recipient gets the same verdicts by running the same search. A counterexample, or its replay under a fix, is
     // shared as a plain run.

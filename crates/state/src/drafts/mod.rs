@@ -12,7 +12,7 @@ mod tests;
 
 pub use document::{Document, Input, is_mostly_replaced};
 
-use crate::address::{HISTORY, SQL};
+use faultline_link::{Address, Route};
 use faultline_scenario::program::{CODE, PATH};
 use std::cmp::Reverse;
 
@@ -41,10 +41,10 @@ pub enum Kind {
 
 impl Kind {
     fn of(link: &str) -> Kind {
-        match link.split('?').next() {
-            Some(SQL) => Kind::Sql,
-            Some(HISTORY) => Kind::History,
-            Some(TALK) => Kind::Talk,
+        match Address::of(link).route() {
+            Ok(Route::Sql) => Kind::Sql,
+            Ok(Route::History(_)) => Kind::History,
+            Ok(Route::Talk) => Kind::Talk,
             _ => Kind::Program,
         }
     }

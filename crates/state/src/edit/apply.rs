@@ -2,7 +2,7 @@
 
 use super::{Edited, edit};
 use crate::{Route, ScenarioEdit, State, partial_run, playhead, words};
-use faultline_scenario::link::Diagram;
+use faultline_scenario::link::Picture;
 use faultline_text::{Text, say};
 
 /// Continues playback, or jumps to the outcome under reduced motion. A finished run replays from where the edit
@@ -66,7 +66,7 @@ pub(crate) fn undo_or_redo(state: &mut State, forward: bool) {
     let run = partial_run::begin(past.scenario);
     state.player.install(run, |new, _| playhead::at_event(new, past.event, past.at));
     // Without its change, a pair would show some other comparison.
-    if state.picture == Some(Diagram::Pair) && !state.player.has_pair() {
+    if state.picture == Some(Picture::Pair) && !state.player.has_pair() {
         state.picture = None;
         state.follow_picture();
     }

@@ -8,7 +8,7 @@ use crate::shared::Shared;
 use crate::{Action, PlayerState, Route, ScenarioEdit, ScenarioHandle, State, live, partial_run};
 use faultline_scenario::Scenario;
 use faultline_scenario::edits::carried_faults;
-use faultline_scenario::link::Diagram;
+use faultline_scenario::link::Picture;
 use faultline_scenario::run::Run;
 use faultline_scenario::untriggered::untriggered;
 use faultline_scenario::window::long_enough;
@@ -54,7 +54,7 @@ pub(crate) fn prepare(state: &mut State, action: &Action) -> Option<Shared<Run>>
 fn drop_counterexample(state: &mut State) -> Option<Shared<Run>> {
     let shown = state.player.run.clone();
     if state.player.saved_run.as_ref().is_some_and(|saved| saved.is_compared) {
-        state.picture = Some(Diagram::Pair);
+        state.picture = Some(Picture::Pair);
     }
     saved_run::leave(state);
 

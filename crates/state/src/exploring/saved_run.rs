@@ -7,7 +7,7 @@ use crate::variation::heading;
 use crate::verdict::fails;
 use crate::{Route, ScenarioHandle, State, address, partial_run};
 use faultline_check::{Property, Verdict};
-use faultline_scenario::link::{Diagram, Link};
+use faultline_scenario::link::{Link, Picture};
 use faultline_scenario::run::Run;
 use faultline_scenario::words::Words;
 use faultline_scenario::{About, Scenario};
@@ -144,7 +144,7 @@ pub fn open(state: &mut State, opening: Opening) {
 pub(super) fn compare(state: &mut State, is_compared: bool) {
     let player = &mut state.player;
     player.saved_run = player.saved_run.as_deref().map(|saved| saved.comparing(is_compared));
-    state.picture = state.picture.filter(|picture| *picture != Diagram::Pair);
+    state.picture = state.picture.filter(|picture| *picture != Picture::Pair);
     state.follow_picture();
 }
 

@@ -61,7 +61,7 @@ fn a_failing_scenario_is_paired_with_its_fix() {
     let state = titled("1/2pc-coordinator-dies");
     purpose::find_out(&state.player);
     let paired = state.after(pairing(&state.player).expect("it has a fix")).unwrap();
-    assert_eq!(paired.diagram(), Diagram::Pair);
+    assert_eq!(paired.diagram(), Picture::Pair);
     assert!(!fails(paired.player.other_run().unwrap()));
     assert_eq!(address::of(&paired).matches("figure.edits").count(), 1);
 }
@@ -70,7 +70,7 @@ fn a_failing_scenario_is_paired_with_its_fix() {
 fn an_embed_that_reveals_opens_on_its_first_step() {
     for option in ["reveal=1", "view=reveal", "reveal=1&picture=timeline&t=1s"] {
         let state = page(&format!("1/2pc-coordinator-dies?embed=1&{option}"));
-        assert!(state.hides_future() && !state.player.playing && state.diagram() == Diagram::Steps, "{option}");
+        assert!(state.hides_future() && !state.player.playing && state.diagram() == Picture::Steps, "{option}");
         assert_eq!(state.player.cursor, state.player.outline().steps[0], "{option}");
         assert!(address::of(&state).contains("view=reveal"), "{option}");
     }
@@ -85,7 +85,7 @@ fn fencing(state: &State, choice: &'static str) -> State {
 }
 
 fn paired(state: &State) -> State {
-    state.after(Action::Picture(Diagram::Pair)).unwrap()
+    state.after(Action::Picture(Picture::Pair)).unwrap()
 }
 
 /// A title, a caption, and a note on the last row, which is also the cause.
@@ -159,7 +159,7 @@ fn editing_the_fix_leaves_the_claims_about_the_bug() {
     let pair = with(&pair, Annotation::Title(Text::same("Reworded")));
     assert_eq!(marks(&pair), [(true, true), (false, false)]);
 
-    let alone = pair.after(Action::Picture(Diagram::Steps)).unwrap();
+    let alone = pair.after(Action::Picture(Picture::Steps)).unwrap();
     let has_note =
         |state: &State| state.player.outline().rows.iter().any(|row| row.note == Some(Text::same("Rejected")));
     assert!(has_note(&alone) && alone.player.title().en != "Reworded");

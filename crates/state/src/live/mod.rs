@@ -12,7 +12,7 @@ use crate::partial_run::MAIN_THREAD_EVENTS_MAX;
 use crate::shared::Shared;
 use crate::{PlayerState, Route, ScenarioEdit, State, partial_run};
 use faultline_protocol::sandbox::Try;
-use faultline_scenario::link::Diagram;
+use faultline_scenario::link::Picture;
 use faultline_scenario::live::{Applied, Guide, Input, Status, horizon};
 use faultline_scenario::notation::Notation;
 use faultline_scenario::run::Run;
@@ -134,7 +134,7 @@ fn explain(state: &mut State, property: &'static str) {
 
     player.history.is_demonstration = false;
     player.explained_at = Some(player.cursor);
-    state.picture = Some(Diagram::Steps);
+    state.picture = Some(Picture::Steps);
     state.follow_picture();
     state.player.rest();
 }
@@ -184,7 +184,7 @@ impl State {
 
 impl PlayerState {
     pub fn is_live(&self) -> bool {
-        self.picture == Diagram::Live
+        self.picture == Picture::Live
     }
 
     pub fn is_sandbox(&self) -> bool {

@@ -2,7 +2,7 @@
 
 use super::{Command, Playback};
 use crate::{Action, Browser, Route, Speed, State, Theme, address};
-use faultline_scenario::link::Diagram;
+use faultline_scenario::link::Picture;
 use faultline_scenario::live::{Grade, Input, Status, horizon};
 use faultline_sim::trace::NodeId;
 use faultline_text::Language;
@@ -105,11 +105,11 @@ fn a_violation_shows_only_once_it_happens_and_steps_explain_it() {
 
     let present = page.state.player.cursor;
     let state = &page.act(Action::Live(Command::Explain(property.id))).state;
-    assert!(state.route == Route::Scenario && state.diagram() == Diagram::Steps && state.preferred_picture.is_none());
+    assert!(state.route == Route::Scenario && state.diagram() == Picture::Steps && state.preferred_picture.is_none());
     assert_eq!(state.player.run.asked().unwrap().property.id, "no-stale-write");
     assert!(state.player.axis.length() > 0.0);
 
-    assert_eq!(page.act(Action::Picture(Diagram::Live)).state.player.cursor, present);
+    assert_eq!(page.act(Action::Picture(Picture::Live)).state.player.cursor, present);
 }
 
 #[test]
@@ -132,7 +132,7 @@ fn a_sandbox_says_when_it_is_at_its_limit_and_starts_over() {
 #[test]
 fn a_scenario_plays_to_its_end_and_a_link_to_its_topology_opens_live() {
     let mut page = Page::open("1/2pc-all-yes?view=topology");
-    assert!(page.state.diagram() == Diagram::Live && page.state.player.playing && page.state.player.section.is_none());
+    assert!(page.state.diagram() == Picture::Live && page.state.player.playing && page.state.player.section.is_none());
 
     let player = &page.watch(60).state.player;
     assert!(!player.playing && player.cursor + 1 == player.run.len());

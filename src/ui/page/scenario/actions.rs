@@ -9,7 +9,7 @@ use crate::ui::exploring::default_search::ShowResult;
 use crate::ui::faults::targets::FLOW_ID;
 use crate::ui::icon::{self, icon};
 use crate::ui::playground::source::SOURCE_ID;
-use faultline_scenario::link::Diagram;
+use faultline_scenario::link::Picture;
 use faultline_scenario::words::Words;
 use faultline_sim::fault::Fault;
 use faultline_state::exploring::command::Command;
@@ -46,7 +46,7 @@ pub fn actions(app: &AppContext) -> Html {
             { for [Drawer::Actions, Drawer::Settings].map(|drawer| drawer.button(app)) }
             if !is_document {
                 { Drawer::Legend.button(app) }
-            } else if may_edit && app.state.diagram() == Diagram::Steps {
+            } else if may_edit && app.state.diagram() == Picture::Steps {
                 <small class="hint">{ app.text(&HINT) }</small>
             }
         </div>
@@ -94,7 +94,7 @@ fn fault_chips(app: &AppContext) -> Html {
             if more > 0 {
                 <button class="quiet" onclick={list_all}>{ app.text(&say!("+{more} more", "另有 {more} 个")) }</button>
             }
-            if may_edit && faults.len() < CHIPS_MAX && app.state.diagram() != Diagram::Subject { <small>{ app.text(&HINT) }</small> }
+            if may_edit && faults.len() < CHIPS_MAX && app.state.diagram() != Picture::Subject { <small>{ app.text(&HINT) }</small> }
         </div>
     }
 }

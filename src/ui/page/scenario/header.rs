@@ -9,7 +9,7 @@ use crate::ui::figure::notice::Notice;
 use crate::ui::page::subjects::chapter;
 use crate::ui::views::verdicts::headline;
 use faultline_index::subjects::subject_of;
-use faultline_scenario::link::Diagram;
+use faultline_scenario::link::Picture;
 use faultline_scenario::run::Run;
 use faultline_scenario::window::told;
 use faultline_scenario::words::span;
@@ -29,7 +29,7 @@ const BEFORE_AND_AFTER: Text = Text::new("Compare before and after", "对比改�
 pub fn header(app: &AppContext) -> Html {
     let player = &app.state.player;
     let caption = edited_caption(app).filter(|caption| *caption != Text::NONE);
-    let is_subject_alone = app.state.diagram() == Diagram::Subject && player.run.edited_caption().is_none();
+    let is_subject_alone = app.state.diagram() == Picture::Subject && player.run.edited_caption().is_none();
     let ends_in_outcome = ends_in_outcome(app);
     html! {
         <div class="opening">
@@ -67,7 +67,7 @@ fn ends_in_outcome(app: &AppContext) -> bool {
 /// A tick in the figure must not hide that another property fails.
 fn unstated_failure(app: &AppContext) -> Option<Html> {
     let run = &app.state.player.run;
-    let also = unstated(run).filter(|_| app.state.diagram() != Diagram::Pair)?;
+    let also = unstated(run).filter(|_| app.state.diagram() != Picture::Pair)?;
     Some(html! { <p class="also-fails">{ app.text(&also) }</p> })
 }
 
@@ -85,7 +85,7 @@ fn Question(AppProps { app }: &AppProps) -> Html {
     let shown = (player.run.clone(), player.saved_run.clone(), player.compared.clone(), player.picture);
     let (title, changed) = &*use_memo(shown, |_| heading(player));
     // As in an image, an embed has it only above a pair, and an author's caption takes its place.
-    let is_caption = app.state.diagram() == Diagram::Pair && edited_caption(app).is_none();
+    let is_caption = app.state.diagram() == Picture::Pair && edited_caption(app).is_none();
     let is_shown = player.saved_run.is_none() && !app.state.frame.reveals && (is_caption || !app.state.frame.embedded);
     html! {
         <>
@@ -128,11 +128,11 @@ fn compare_button(app: &AppContext) -> Option<Html> {
     let player = &app.state.player;
     let is_switched = |before: &Shared<Run>| before.scenario.protocol.id() != player.run.scenario.protocol.id();
     let action = match player.before.clone().filter(is_switched) {
-        _ if app.state.diagram() == Diagram::Pair || player.is_live() => return None,
+        _ if app.state.diagram() == Picture::Pair || player.is_live() => return None,
         Some(before) => Action::CompareEarlier(before),
         // A document has the switch between its pictures in view.
         None if app.state.is_document() => return None,
-        None => player.run.origin().map(|_| Action::Picture(Diagram::Pair))?,
+        None => player.run.origin().map(|_| Action::Picture(Picture::Pair))?,
     };
 
     let onclick = app.dispatcher.on(move |_: MouseEvent| {

@@ -36,7 +36,7 @@ use crate::ui::views::flow::Flow;
 use crate::ui::views::steps::{PairView, StepsView, SubjectAlone};
 use actions::actions;
 use drawer::Drawer;
-use faultline_scenario::link::{Diagram, Picture};
+use faultline_scenario::link::{Only, Picture};
 use faultline_state::words;
 use faultline_text::Text;
 pub use header::figure_notice;
@@ -75,7 +75,7 @@ pub fn ScenarioPage(AppProps { app }: &AppProps) -> Html {
 fn with_source(app: &AppContext) -> Html {
     let pane = |app: &AppContext| html! { <SourcePane app={app.clone()} /> };
     let pane = Some(html! { <Deferred content={Content::Full(app.clone(), pane)} /> });
-    let has_room = app.breakpoint == Breakpoint::Wide && app.state.diagram() == Diagram::Timeline;
+    let has_room = app.breakpoint == Breakpoint::Wide && app.state.diagram() == Picture::Timeline;
     let (beside, below) = if has_room { (pane, None) } else { (None, pane) };
     html! { <>{ screen(app, Classes::new(), beside.unwrap_or_default()) }{ below }</> }
 }
@@ -161,11 +161,11 @@ fn stage(app: &AppContext) -> Html {
 fn picture(app: &AppContext) -> Html {
     let state = &app.state;
     let breaking = state.player.breaking;
-    let has_room = !state.frame.embedded || state.frame.only == Some(Picture::Panel);
+    let has_room = !state.frame.embedded || state.frame.only == Some(Only::Panel);
     let (view, hint) = match state.diagram() {
-        Diagram::Steps => (html! { <StepsView app={app.clone()} /> }, STEPS_HINT),
-        Diagram::Pair => (html! { <PairView app={app.clone()} /> }, STEPS_HINT),
-        Diagram::Subject => (html! { <SubjectAlone app={app.clone()} /> }, STEPS_HINT),
+        Picture::Steps => (html! { <StepsView app={app.clone()} /> }, STEPS_HINT),
+        Picture::Pair => (html! { <PairView app={app.clone()} /> }, STEPS_HINT),
+        Picture::Subject => (html! { <SubjectAlone app={app.clone()} /> }, STEPS_HINT),
         _ => (html! { <Flow ctx={app.view_context()} touch_draws={breaking} /> }, words::FLOW_HINT),
     };
     html! {

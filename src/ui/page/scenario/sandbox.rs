@@ -8,7 +8,7 @@ use crate::ui::embedding;
 use crate::ui::page::subjects::chapter;
 use crate::ui::player::picture_switch::picture_switch;
 use faultline_index::subjects::subject_of;
-use faultline_scenario::link::Diagram;
+use faultline_scenario::link::Picture;
 use faultline_state::{Action, resolved, words};
 use faultline_text::Text;
 use yew::prelude::*;
@@ -50,7 +50,7 @@ fn header(app: &AppContext) -> Html {
         <div class="sandbox-header">
             <h1 class="question">{ app.text(&player.title()) }</h1>
             if player.explained_at.is_some() && !player.is_live() {
-                <button class="button first" id="back-to-live" onclick={app.dispatcher.on(|_: MouseEvent| Action::Picture(Diagram::Live))}>
+                <button class="button first" id="back-to-live" onclick={app.dispatcher.on(|_: MouseEvent| Action::Picture(Picture::Live))}>
                     { app.text(&BACK) }
                 </button>
             } else if let Some(href) = topic { <a class="topic-link" {href}>{ app.text(&words::READ_TOPIC) }</a> }

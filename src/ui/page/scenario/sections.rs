@@ -44,8 +44,7 @@ static GROUPS: [SectionGroup; 2] = [
 
 /// The open search or comparison, then the collapsible groups.
 pub fn sections(app: &AppContext) -> Html {
-    // Old links name the messages as a section; they are always in the picture now.
-    let open = app.state.player.section.filter(|section| !section.is_settings() && *section != Section::Messages);
+    let open = app.state.player.section.filter(|section| !section.is_settings());
     let alone = open.filter(|section| GROUPS.iter().all(|group| !group.sections.contains(section)));
     let help = app.dispatcher.on(|_: MouseEvent| Action::Help(true));
     html! {

@@ -1,7 +1,7 @@
 //! The legend: the picture's marks, drawn with the picture's own classes, and the messages of this run.
 
 use crate::ui::context::AppProps;
-use faultline_scenario::link::Diagram;
+use faultline_scenario::link::Picture;
 use faultline_sim::sorted::SortedSet;
 use faultline_text::Text;
 use yew::prelude::*;
@@ -75,8 +75,8 @@ pub fn Legend(AppProps { app }: &AppProps) -> Html {
     });
     let terms = run.scenario.protocol.terms().iter().filter(|term| kinds.contains(&term.kind));
     let (arrows, own): (&[Mark], &[Mark]) = match app.state.diagram() {
-        Diagram::Timeline => (&ARROWS, &TIMELINE),
-        Diagram::Live => (&[], &LIVE),
+        Picture::Timeline => (&ARROWS, &TIMELINE),
+        Picture::Live => (&[], &LIVE),
         _ => (&ARROWS, &STEPS),
     };
     let mark = |(paths, name): &Mark| {

@@ -12,7 +12,7 @@ const CLOCK_AT_START: i64 = 100_000;
 settings! {
     pub struct Settings {
         /// The strategy.
-        strategy: Strategy = choice("way")
+        strategy: Strategy = choice("strategy")
             .named("Strategy", "一致性方案")
             .help("How a write updates or invalidates the cache.", "写请求如何更新或删除缓存。")
             .source(

@@ -15,9 +15,9 @@ fn run(rest: &str) -> Run {
 #[test]
 fn recommended_fixes_work() {
     for (link, spec) in [
-        ("-late-fill?way=lease", AGREES),
-        ("-late-fill?way=delete-twice", AGREES),
-        ("-two-writers?way=version-set", AGREES),
+        ("-late-fill?strategy=lease", AGREES),
+        ("-late-fill?strategy=delete-twice", AGREES),
+        ("-two-writers?strategy=version-set", AGREES),
         ("-twice-too-soon?second-delete=1s", AGREES),
         ("-delete-lost?mistake=none", AGREES),
         ("-inside-transaction?mistake=none", AGREES),
@@ -37,7 +37,7 @@ fn recommended_fixes_work() {
 #[test]
 fn suggestions_keep_the_slow_reader_in_the_race() {
     assert!(!holds(&run("-warm?cached=off"), AGREES));
-    let leased = run("-twice-too-soon?way=lease");
+    let leased = run("-twice-too-soon?strategy=lease");
     assert!(holds(&leased, AGREES) && measure(&leased, "loads").value == Some(1));
 }
 
@@ -71,7 +71,7 @@ fn the_ttl_bounds_staleness_under_every_strategy() {
 fn leases_and_versions_tolerate_network_faults() {
     for strategy in ["lease", "version-set", "log-set"] {
         let link =
-            format!("?way={strategy}&cached=off&readers=2&writers=2&reads=3&every=5ms&latency-model=long-tailed");
+            format!("?strategy={strategy}&cached=off&readers=2&writers=2&reads=3&every=5ms&latency-model=long-tailed");
         for seed in 1..=30 {
             let faults = "drop=w1:delete:c&drop=w2:set.90:c&twice=r1:fill.100:c+9ms&pause=r2@5ms+1s";
             let run = run(&format!("{link}&seed={seed}&{faults}"));
@@ -91,7 +91,7 @@ fn the_comparison_supports_its_advice() {
             .strategies
             .iter()
             .filter(|strategy| fails(strategy.under(load)))
-            .map(|strategy| &strategy.parameters[0][4..])
+            .map(|strategy| &strategy.parameters[0]["strategy=".len()..])
             .collect()
     };
     assert_eq!(failing(0, 0), ["delete-before"]);
@@ -130,7 +130,7 @@ fn a_restarted_sandbox_writer_does_not_reuse_a_price() {
 
 #[test]
 fn leases_survive_random_sandbox_play() {
-    for (seed, query) in (1..).zip(["?way=lease"; 3]) {
+    for (seed, query) in (1..).zip(["?strategy=lease"; 3]) {
         let mut player = sandbox(query);
         player.play_randomly(seed, 20, &["Crash", "Pause", "Isolate"]);
         assert!(player.violations().is_empty(), "{player}");

@@ -18,7 +18,7 @@ const FILTER_ERROR: u32 = 10_000;
 settings! {
     pub struct Settings {
         /// The strategy.
-        strategy: Strategy = choice("way")
+        strategy: Strategy = choice("strategy")
             .named("Stampede protection", "防击穿方案")
             .help("How a missing or expiring key is reloaded.", "键缺失或即将过期时如何回源。")
             .cited("Go singleflight; Nishtala 2013; Vattani 2015"),

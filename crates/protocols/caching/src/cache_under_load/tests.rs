@@ -85,7 +85,7 @@ fn protections_hold_when_an_instance_crashes() {
         let restart = 60 + 5 * seed;
         let insert = 10 * seed;
         let run = Run::of(scenario(&format!(
-            "1/cache-under-load?seed={seed}&way={strategy}&arrivals=random&requests=50&keys=3&absent=20&filter=10&limit=on\
+            "1/cache-under-load?seed={seed}&strategy={strategy}&arrivals=random&requests=50&keys=3&absent=20&filter=10&limit=on\
              &load-time=20ms&connections=8&timeout=100ms&lock-ttl=150ms\
              &crash=s1@{crash}ms&restart=s1@{restart}ms&do=db@{insert}ms:insert"
         )));
@@ -102,7 +102,7 @@ fn sandbox(query: &str) -> Player {
 #[test]
 fn a_sandbox_burst_loads_once_per_read_per_process_or_per_expiry() {
     for (strategy, queries) in [("none", "6"), ("singleflight", "2"), ("lock", "1"), ("serve-stale", "1")] {
-        let mut player = sandbox(&format!("?way={strategy}"));
+        let mut player = sandbox(&format!("?strategy={strategy}"));
         assert_eq!(player.watch(60.0).press("Read").watch(5.0).field("db", "queries"), "0");
 
         player.press("Expire").watch(1.0).press("Send a burst").watch(30.0);
@@ -113,7 +113,7 @@ fn a_sandbox_burst_loads_once_per_read_per_process_or_per_expiry() {
 
 #[test]
 fn protections_survive_random_sandbox_play() {
-    for (seed, query) in (1..).zip(["?way=singleflight", "?way=lock", "?way=serve-stale"]) {
+    for (seed, query) in (1..).zip(["?strategy=singleflight", "?strategy=lock", "?strategy=serve-stale"]) {
         let mut player = sandbox(query);
         player.play_randomly(seed, 20, &[]);
         assert!(player.violations().is_empty(), "{player}");

@@ -75,7 +75,8 @@ fn any_fault() -> impl Strategy<Value = String> {
     let kind = prop::sample::select(vec!["accept.1", "accept.2", "accepted.1", "promise", "prepare", "heartbeat"]);
     let pair = prop::sample::select(vec![("s1", "s2"), ("s1", "s3"), ("s2", "s1"), ("s2", "s3"), ("s3", "s1")]);
     let message = (kind, pair).prop_map(|(kind, (from, to))| format!("{from}:{kind}:{to}"));
-    let partition = prop::sample::select(vec!["cut=s1/s2,s3", "cut=c1,s1/s2,s3", "oneway=s2,s3/s1", "cut=s2/s3"]);
+    let partition =
+        prop::sample::select(vec!["partition=s1/s2,s3", "partition=c1,s1/s2,s3", "oneway=s2,s3/s1", "partition=s2/s3"]);
     let millis = || prop_oneof![200u32..450, 200u32..2_000];
     prop_oneof![
         (server(), millis()).prop_map(|(server, at)| format!("crash={server}@{at}ms")),

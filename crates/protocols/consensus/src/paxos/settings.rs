@@ -33,7 +33,7 @@ settings! {
                 "提议者等待 Quorum 响应的时间。等待期间会重发一次请求，超时后开始新一轮。",
             )
             .source("about five round trips", "约五次往返"),
-        back_off: Span = time("back-off", Span::millis(1)..=DURATION_MAX, Span::millis(100))
+        back_off: Span = time("backoff", Span::millis(1)..=DURATION_MAX, Span::millis(100))
             .named("Backoff", "退避时间")
             .help(
                 "The maximum random delay before a new round. It doubles each round, up to 16 times this value.",
@@ -194,7 +194,7 @@ impl Settings {
     pub(super) fn applies(&self, key: &str) -> bool {
         match key {
             "p2-starts" | "p3-starts" if self.is_sandbox => false,
-            "back-off" => self.retry != Retry::AtOnce,
+            "backoff" => self.retry != Retry::AtOnce,
             "p2-starts" => self.proposers >= 2,
             "p3-starts" => self.proposers >= 3,
             _ => true,

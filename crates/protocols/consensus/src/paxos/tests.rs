@@ -186,7 +186,8 @@ fn any_fault() -> impl Strategy<Value = String> {
             "p3:prepare.13:a2",
         ])
     };
-    let partition = prop::sample::select(vec!["cut=p1,a1/p2,a2,a3", "cut=p1/a2,a3", "oneway=p2/a1", "cut=p3/a1"]);
+    let partition =
+        prop::sample::select(vec!["partition=p1,a1/p2,a2,a3", "partition=p1/a2,a3", "oneway=p2/a1", "partition=p3/a1"]);
     let micros = || prop_oneof![0u32..150_000, 0u32..3_000_000];
     prop_oneof![
         (node(), micros()).prop_map(|(node, at)| format!("crash={node}@{at}us")),

@@ -55,7 +55,7 @@ static CUSTOM_FAULTS: &[CustomFault] = &[
         "业务线程永不结束，看门狗照常续期。",
     ),
     CustomFault {
-        key: "fail-over",
+        key: "failover",
         name: Text::new("Fail over to the replica", "主从切换"),
         help: Text::new(
             "Sentinel promotes the replica, even if it lags, and notifies the clients.",

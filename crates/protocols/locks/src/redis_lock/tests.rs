@@ -7,7 +7,9 @@ use faultline_testkit::holds;
 
 /// Client 1 holds a 30 s lease, renews it at 10 s, and is partitioned from Redis at 19 s.
 fn outage(recipe: &str, duration: &str) -> Run {
-    run(&format!("1/redis-lock?recipe={recipe}&watchdog=on&work=100s&think=0ms&cut=c1/m@19s+{duration}&until=5min"))
+    run(&format!(
+        "1/redis-lock?recipe={recipe}&watchdog=on&work=100s&think=0ms&partition=c1/m@19s+{duration}&until=5min"
+    ))
 }
 
 /// When Client 1 sent its first renewals, in tenths of a second.

@@ -100,7 +100,7 @@ const CUSTOM_FAULTS: &[Term] = &[
         gloss: Text::new("Writes are rejected if too few replicas are available.", "从库不足则拒绝写入。"),
     },
     Term {
-        kind: "fail-over",
+        kind: "failover",
         label: Text::new("failover", "主从切换"),
         gloss: Text::new("The replica is promoted.", "从库升为主库。"),
     },

@@ -9,7 +9,7 @@ use faultline_sim::time::TIME_MAX_MICROS;
 settings! {
     pub struct Settings {
         /// The strategy.
-        strategy: SyncMode = choice("way")
+        strategy: SyncMode = choice("strategy")
             .named("Replication mode", "复制模式")
             .help(
                 "Whether the primary acknowledges a write only after one replica has received or applied it.", "主库返回成功之前，是否等待一个从库收到或回放这次写入。",

@@ -23,12 +23,12 @@ fn is_read(link: &str) -> bool {
 
 /// The modelled rows of the table, identified by a prefix of their setting.
 const MODELLED: [(&str, &str, &str); 6] = [
-    ("MySQL", "asynchronous", "way=async"),
-    ("MySQL", "semi-sync, AFTER_SYNC", "way=after-sync"),
-    ("MySQL", "semi-sync, AFTER_COMMIT", "way=after-commit"),
-    ("PostgreSQL", "remote_write", "way=after-sync&unconfirmed=wait&mistake=received-before-fsync"),
-    ("PostgreSQL", "on", "way=after-sync&unconfirmed=wait"),
-    ("PostgreSQL", "remote_apply", "way=applied&unconfirmed=wait"),
+    ("MySQL", "asynchronous", "strategy=async"),
+    ("MySQL", "semi-sync, AFTER_SYNC", "strategy=after-sync"),
+    ("MySQL", "semi-sync, AFTER_COMMIT", "strategy=after-commit"),
+    ("PostgreSQL", "remote_write", "strategy=after-sync&unconfirmed=wait&mistake=received-before-fsync"),
+    ("PostgreSQL", "on", "strategy=after-sync&unconfirmed=wait"),
+    ("PostgreSQL", "remote_apply", "strategy=applied&unconfirmed=wait"),
 ];
 
 #[test]
@@ -66,7 +66,7 @@ fn replication_modes_match_the_documented_guarantees() {
 
 #[test]
 fn semi_sync_resumes_once_a_replica_catches_up() {
-    let link = "?way=after-sync&clients=edit&followers=1&wait-limit=50ms&crash=s2@5ms";
+    let link = "?strategy=after-sync&clients=edit&followers=1&wait-limit=50ms&crash=s2@5ms";
     let second_write = |link: &str| {
         let call = &calls::<Message>(&run(link).trace)[1];
         call.answered().expect("done").since(call.called)
@@ -83,8 +83,8 @@ fn faults(seed: u64) -> String {
     let first = match seed % 4 {
         0 => format!("power=s1@{first}ms&restart=s1@{}ms", first + 70),
         1 => format!("pause=s1@{first}ms+90ms"),
-        2 => format!("cut=c1,s1/c2,s2,s3,m@{first}ms+110ms"),
-        _ => format!("cut=s1/m@{first}ms+80ms"),
+        2 => format!("partition=c1,s1/c2,s2,s3,m@{first}ms+110ms"),
+        _ => format!("partition=s1/m@{first}ms+80ms"),
     };
     let second = match seed % 5 {
         0 => format!("crash=m@{second}ms&restart=m@{}ms", second + 20),
@@ -101,7 +101,7 @@ fn faults(seed: u64) -> String {
 fn semi_sync_with_fencing_and_primary_reads_is_linearizable() {
     let mut failovers = 0;
     for seed in 1..=30 {
-        let link = format!("?way=after-sync&unconfirmed=wait&reads=leader&failover=fenced&{}", faults(seed));
+        let link = format!("?strategy=after-sync&unconfirmed=wait&reads=leader&failover=fenced&{}", faults(seed));
         let run = run(&link);
         for spec in [LINEARIZABLE, WRITES_KEPT, ONE_LEADER, COPIES_EQUAL] {
             assert!(holds(&run, spec), "{spec}: {link}");
@@ -136,7 +136,7 @@ fn lost_lists_the_acknowledged_writes_missing_from_the_new_primary() {
 
 #[test]
 fn an_old_primary_rejoins_after_a_partition_that_breaks_its_connections() {
-    assert!(holds(&run("-split-brain?cut=c1,s1/c2,s2,m@500ms+50s&until=5min"), COPIES_EQUAL));
+    assert!(holds(&run("-split-brain?partition=c1,s1/c2,s2,m@500ms+50s&until=5min"), COPIES_EQUAL));
 }
 
 #[test]
@@ -154,22 +154,22 @@ fn narration_qualifies_a_server_whose_role_has_changed() {
 
 #[test]
 fn a_crash_long_after_the_last_request_still_leads_to_a_failover() {
-    let late = "-semi-sync?clients=two-writes&timeout=2s&cut=s1/s2@5ms&pause=c1@1s+10s&crash=s1@12s&until=20s";
+    let late = "-semi-sync?clients=two-writes&timeout=2s&partition=s1/s2@5ms&pause=c1@1s+10s&crash=s1@12s&until=20s";
     assert!(!holds(&run(late), WRITES_KEPT));
-    assert!(!holds(&run("?followers=1&failover=fenced&cut=s1/s2@5ms&crash=s1@100s"), WRITES_KEPT));
+    assert!(!holds(&run("?followers=1&failover=fenced&partition=s1/s2@5ms&crash=s1@100s"), WRITES_KEPT));
 }
 
 /// MySQL acknowledges every write at once after it has fallen back, however short the client's timeout is.
 #[test]
 fn a_client_timeout_below_the_semi_sync_timeout_does_not_prevent_a_loss() {
-    let link = "?way=after-sync&clients=read-later&followers=1&failover=fenced&timeout=2s&cut=s1/s2@5ms&crash=s1@12s";
+    let link = "?strategy=after-sync&clients=read-later&followers=1&failover=fenced&timeout=2s&partition=s1/s2@5ms&crash=s1@12s";
     assert_eq!(lost(&run(link).trace), [2]);
     assert!(holds(&run(&format!("{link}&unconfirmed=wait")), WRITES_KEPT));
 }
 
 #[test]
 fn a_replica_reconnects_after_any_outage() {
-    assert!(holds(&run("?followers=1&cut=s1/s2@5ms+20min&until=30min"), COPIES_EQUAL));
+    assert!(holds(&run("?followers=1&partition=s1/s2@5ms+20min&until=30min"), COPIES_EQUAL));
 }
 
 /// With a write ratio w, n replicas serve 1 / (service × (w + (1 − w) / n)) requests per second.

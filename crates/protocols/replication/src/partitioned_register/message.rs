@@ -63,7 +63,7 @@ carries!(Message {
     Client: register::Message<VersionVector>;
 });
 
-/// Only `way=versions` uses the client's causal context.
+/// Only `strategy=versions` uses the client's causal context.
 impl CarriesRegister for Message {
     type Session = VersionVector;
 }

@@ -9,7 +9,7 @@ use faultline_sim::sorted::SortedMap;
 /// A version's sort key, compared field by field.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub struct Tag {
-    /// The leader's epoch in `way=lease`; otherwise 0.
+    /// The leader's epoch in `strategy=lease`; otherwise 0.
     pub epoch: u32,
     /// A counter, or for last write wins, the writer's wall clock in microseconds.
     pub number: i64,
@@ -47,7 +47,7 @@ pub fn values(version: Option<Version>) -> Vec<u32> {
     version.iter().map(|version| version.value).collect()
 }
 
-/// A replica's data. `way=versions` uses only `siblings`, and the other strategies only `version`.
+/// A replica's data. `strategy=versions` uses only `siblings`, and the other strategies only `version`.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Content {
     pub version: Option<Version>,

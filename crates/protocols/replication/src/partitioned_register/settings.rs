@@ -7,7 +7,7 @@ use faultline_protocol::prelude::*;
 settings! {
     pub struct Settings {
         /// The strategy.
-        strategy: Strategy = choice("way")
+        strategy: Strategy = choice("strategy")
             .named("Strategy", "复制策略")
             .help("Which replicas a server must contact before it responds.", "服务器响应之前必须联系哪些副本。"),
         replicas: u8 = number("replicas", 2..=5, 3)
@@ -176,17 +176,17 @@ impl Settings {
         let has_quorums = matches!(self.strategy, Strategy::Majority | Strategy::WriteBack);
         match self.mistake {
             Mistake::NoLease if self.strategy != Strategy::Lease => {
-                Some(Text::new("mistake=no-lease requires way=lease", "mistake=no-lease 需要 way=lease"))
+                Some(Text::new("mistake=no-lease requires strategy=lease", "mistake=no-lease 需要 strategy=lease"))
             }
             Mistake::NoWriter | Mistake::Reachable | Mistake::EarlyAnswer | Mistake::Cache if !has_quorums => {
                 Some(Text::new(
-                    "this mistake requires way=write-back or way=majority",
-                    "这个错误需要 way=write-back 或 way=majority",
+                    "this mistake requires strategy=write-back or strategy=majority",
+                    "这个错误需要 strategy=write-back 或 strategy=majority",
                 ))
             }
             _ => (self.quorums != Quorums::Majority && !has_quorums).then_some(Text::new(
-                "other quorum sizes require way=write-back or way=majority",
-                "修改 Quorum 大小需要 way=write-back 或 way=majority",
+                "other quorum sizes require strategy=write-back or strategy=majority",
+                "修改 Quorum 大小需要 strategy=write-back 或 strategy=majority",
             )),
         }
     }

@@ -13,7 +13,7 @@ use faultline_scenario::run::Run;
 use faultline_testkit::holds;
 
 const LOAD: &str = "clients=load&requests=40&latency-model=uniform&lease=150ms";
-const PARTITION: &str = "cut=c1,s1/c2,s2,s3@100ms+300ms";
+const PARTITION: &str = "partition=c1,s1/c2,s2,s3@100ms+300ms";
 
 fn run(parameters: &str) -> Run {
     Run::of(scenario(&format!("1/partitioned-register?{parameters}")))
@@ -63,7 +63,7 @@ fn each_strategy_makes_its_trade_off_under_the_same_partition() {
         ("versions", Some(false), Served::All, false),
     ] {
         let runs: Vec<Run> =
-            (1..=6).map(|seed| run(&format!("way={strategy}&{LOAD}&{PARTITION}&seed={seed}"))).collect();
+            (1..=6).map(|seed| run(&format!("strategy={strategy}&{LOAD}&{PARTITION}&seed={seed}"))).collect();
         let always = |spec| runs.iter().all(|run| holds(run, spec));
         assert!(is_linearizable.is_none_or(|expected| expected == always(LINEARIZABLE)), "{strategy}");
         assert_eq!(always(AVAILABLE), minority == Served::All, "{strategy}");
@@ -80,7 +80,7 @@ fn each_strategy_makes_its_trade_off_under_the_same_partition() {
 #[test]
 fn a_lease_allows_local_reads_and_delays_failover() {
     let answered = |lease| {
-        let run = run(&format!("way=lease&clients=write-later&lease={lease}&cut=c1,s1/c2,s2,s3@20ms"));
+        let run = run(&format!("strategy=lease&clients=write-later&lease={lease}&partition=c1,s1/c2,s2,s3@20ms"));
         calls::<Message>(&run.trace).iter().map(|call| call.answered().is_some()).collect::<Vec<_>>()
     };
     // c1 writes and reads; a second later c2 reads; c2's write and c1's read follow.
@@ -90,7 +90,9 @@ fn a_lease_allows_local_reads_and_delays_failover() {
 
 #[test]
 fn a_lease_tolerates_clock_drift_within_its_margin() {
-    let link = |rate| format!("way=lease&clients=write-later&timeout=20ms&rate=s1@1ms-{rate}&cut=c1,s1/c2,s2,s3@20ms");
+    let link = |rate| {
+        format!("strategy=lease&clients=write-later&timeout=20ms&rate=s1@1ms-{rate}&partition=c1,s1/c2,s2,s3@20ms")
+    };
     assert!(holds(&run(&link(100_000)), LINEARIZABLE));
     assert!(!holds(&run(&link(200_000)), LINEARIZABLE));
 }
@@ -107,7 +109,7 @@ fn consistency_costs_round_trips_without_a_partition() {
         ("last-write", [0, 0]),
         ("versions", [0, 0]),
     ] {
-        let calls = calls::<Message>(&run(&format!("way={strategy}&latency=10ms")).trace);
+        let calls = calls::<Message>(&run(&format!("strategy={strategy}&latency=10ms")).trace);
         let round_trips = |call: &Call| call.answered().unwrap().since(call.called).as_micros() / 20_000;
         assert_eq!([&calls[0], &calls[4]].map(round_trips), expected, "{strategy}");
     }
@@ -116,7 +118,7 @@ fn consistency_costs_round_trips_without_a_partition() {
 #[test]
 fn clock_skew_lets_the_earlier_write_win() {
     let ends = |faults| {
-        let run = run(&format!("way=last-write&{faults}"));
+        let run = run(&format!("strategy=last-write&{faults}"));
         (calls::<Message>(&run.trace).pop().unwrap().ended.unwrap().1, lost(&run.trace))
     };
     assert_eq!(ends(""), (Reply::Found(vec![2]), vec![]));
@@ -128,7 +130,7 @@ fn clock_skew_lets_the_earlier_write_win() {
 fn a_duplicated_write_does_not_resurrect_an_old_value() {
     for strategy in ["one-copy", "write-back", "lease"] {
         let faults = "twice=c1:write.1:s1+150ms&power=s1@200ms&restart=s1@210ms&lease=20ms";
-        assert!(holds(&run(&format!("way={strategy}&{faults}")), LINEARIZABLE), "{strategy}");
+        assert!(holds(&run(&format!("strategy={strategy}&{faults}")), LINEARIZABLE), "{strategy}");
     }
 }
 
@@ -139,7 +141,7 @@ fn guarantees_hold_under_partitions_pauses_and_power_loss() {
         let other = (seed + 1) % 3 + 1;
         let at = 20 + seed * 7;
         let faults = format!(
-            "cut=s{one}/s{other}@{at}ms+60ms&oneway=s1/s2,s3@{}ms+50ms&pause=s{other}@{}ms+40ms\
+            "partition=s{one}/s{other}@{at}ms+60ms&oneway=s1/s2,s3@{}ms+50ms&pause=s{other}@{}ms+40ms\
              &power=s{one}@{}ms&restart=s{one}@{}ms",
             200 - at,
             at + 70,
@@ -155,7 +157,7 @@ fn guarantees_hold_under_partitions_pauses_and_power_loss() {
             ("last-write", &[CONVERGED]),
             ("versions", &[CONVERGED, NOTHING_LOST]),
         ] {
-            let run = run(&format!("way={strategy}&{load}&{faults}&seed={seed}"));
+            let run = run(&format!("strategy={strategy}&{load}&{faults}&seed={seed}"));
             for spec in guarantees.iter() {
                 assert!(holds(&run, *spec), "{strategy}, seed {seed}: {spec}");
             }

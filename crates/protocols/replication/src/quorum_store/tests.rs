@@ -46,7 +46,7 @@ fn consistency_levels_overlap_and_tolerate_failures_as_in_cassandra() {
     };
     let partition = |replicas: &[&str], when| match replicas {
         [] => String::new(),
-        _ => format!("&cut=s4/{}@{when}+190ms", replicas.join(",")),
+        _ => format!("&partition=s4/{}@{when}+190ms", replicas.join(",")),
     };
     for row in table(include_str!("../../../../../tests/vectors/data/cassandra_one_datacenter.csv")) {
         let [write, read, overlaps, write_tolerates, read_tolerates] = row.each_ref().map(String::as_str);
@@ -111,9 +111,9 @@ fn overlapping_quorums_satisfy_all_properties_under_faults() {
         let stop = ["crash", "power"][any("stop", 2) as usize];
         let link = format!(
             "1/quorum-store?seed={seed}&clients=load&requests=14&latency-model=long-tailed&conflicts={conflicts}\
-             &repair-every=3s&until=20s&{stop}=s{down}@{at}ms&restart=s{down}@{}ms&cut={partition}@{}ms+60ms",
+             &repair-every=3s&until=20s&{stop}=s{down}@{at}ms&restart=s{down}@{}ms&partition={partition}@{}ms+60ms",
             at + 30,
-            any("cut", 150),
+            any("partition", 150),
         );
         let run = run(&link);
         assert_eq!(run.ending, Ending::Horizon, "{link}");

@@ -8,7 +8,7 @@ use faultline_protocol::prelude::*;
 settings! {
     pub struct Settings {
         /// The strategy.
-        strategy: Strategy = choice("way")
+        strategy: Strategy = choice("strategy")
             .named("Strategy", "幂等方案")
             .help("How the service detects a duplicate payment request.", "服务如何识别重复的支付请求。"),
         plan: Plan = choice("customer")
@@ -209,8 +209,8 @@ impl Settings {
         }
         if self.in_redis && self.strategy != Strategy::RowFirst && !self.strategy.claims_in_redis() {
             return Some(Text::new(
-                "keys-in=redis works only with way=redis-claim (the usual design), way=redis-provider or way=row-first",
-                "keys-in=redis 只适用于 way=redis-claim（常见做法）、way=redis-provider 或 way=row-first",
+                "keys-in=redis works only with strategy=redis-claim (the usual design), strategy=redis-provider or strategy=row-first",
+                "keys-in=redis 只适用于 strategy=redis-claim（常见做法）、strategy=redis-provider 或 strategy=row-first",
             ));
         }
         (!self.has_records() && self.on_timeout != OnTimeout::Retry).then_some(Text::new(

@@ -70,7 +70,7 @@ fn responses_to_retries_match_product_documentation() {
             ("first try ended with 4xx", _) => (FAILS_BEFORE, 1),
             _ => (FAILS_AFTER, 1),
         };
-        let all = handled(&format!("1/idempotent-request?way=provider-key&errors={errors}&{history}"));
+        let all = handled(&format!("1/idempotent-request?strategy=provider-key&errors={errors}&{history}"));
         let first = &all[0];
         let this = &all[index];
         let response_matches = match reply {
@@ -122,17 +122,17 @@ fn redis_strategies_respond_according_to_the_state_of_the_key() {
             ("lease=1001ms&crash=s1@before:r1:ok.1", &[paid(2)]),
             ("attempts=1&crash=r1@0.5ms", &[Failed]),
         ] {
-            let link = format!("1/idempotent-request?way={strategy}&{history}");
+            let link = format!("1/idempotent-request?strategy={strategy}&{history}");
             let replies: Vec<Reply> = handled(&link).iter().map(|handled| handled.reply).collect();
             assert_eq!(replies, expected, "{link}");
         }
     }
-    assert!(!holds(&run(&format!("1/idempotent-request?way=redis-claim&mistake=release-any&{LATE_ERROR}")), ONCE));
+    assert!(!holds(&run(&format!("1/idempotent-request?strategy=redis-claim&mistake=release-any&{LATE_ERROR}")), ONCE));
 }
 
 #[test]
 fn a_response_in_redis_expires_after_its_ttl() {
-    let after = |hours| run(&format!("1/idempotent-request?way=redis-claim&twice=c:pay.1:s1+{hours}h&until=30h"));
+    let after = |hours| run(&format!("1/idempotent-request?strategy=redis-claim&twice=c:pay.1:s1+{hours}h&until=30h"));
     assert!(holds(&after(23), ONCE));
     assert!(!holds(&after(25), ONCE));
 }
@@ -140,22 +140,22 @@ fn a_response_in_redis_expires_after_its_ttl() {
 #[test]
 fn the_provider_deduplicates_when_redis_loses_the_key() {
     for fault in ["pause", "failover", "eviction"] {
-        let run = run(&format!("1/idempotent-request-redis-claim-{fault}?way=redis-provider"));
+        let run = run(&format!("1/idempotent-request-redis-claim-{fault}?strategy=redis-provider"));
         assert_eq!(faultline_testkit::measured(&run, "provider-calls"), 2, "{fault}");
         assert!(holds(&run, ONCE) && holds(&run, SAME_ANSWER), "{fault}");
     }
-    assert!(holds(&run("1/idempotent-request?way=redis-provider&customer=two-customers"), PAID_IS_TRUE));
+    assert!(holds(&run("1/idempotent-request?strategy=redis-provider&customer=two-customers"), PAID_IS_TRUE));
 }
 
 #[test]
 fn the_redis_conflict_error_lists_exactly_the_supported_strategies() {
-    let read = |strategy: &str| Link::read(&format!("1/idempotent-request?way={strategy}&keys-in=redis"), FAMILY);
+    let read = |strategy: &str| Link::read(&format!("1/idempotent-request?strategy={strategy}&keys-in=redis"), FAMILY);
     let error = read("transaction").unwrap_err().sentence();
     for strategy in super::strategy::Strategy::ALL {
         for text in [&error.en, &error.zh] {
             let (_, accepted) = text.rsplit_once("keys-in=redis ").unwrap();
             assert_eq!(
-                accepted.contains(&format!("way={}", strategy.key)),
+                accepted.contains(&format!("strategy={}", strategy.key)),
                 read(strategy.key).is_ok(),
                 "{}: {text}",
                 strategy.key
@@ -192,14 +192,14 @@ fn a_sandbox_close_rejects_a_late_payment() {
 
 #[test]
 fn an_idle_sandbox_keeps_its_responses_in_redis() {
-    let mut player = sandbox("?way=redis-claim");
+    let mut player = sandbox("?strategy=redis-claim");
     player.press("Pay").watch(60.0).press("Send it again").watch(10.0);
     assert_eq!(player.field("db", "charged"), "order 1: 100");
 }
 
 #[test]
 fn atomic_strategies_survive_random_sandbox_play() {
-    for (seed, query) in (1..).zip(["", "?way=fenced", "?way=provider-key"]) {
+    for (seed, query) in (1..).zip(["", "?strategy=fenced", "?strategy=provider-key"]) {
         let mut player = sandbox(query);
         player.play_randomly(seed, 20, &["Crash", "Pause", "Isolate"]);
         assert!(player.violations().is_empty(), "{player}");

@@ -105,7 +105,7 @@ pub static CUSTOM_FAULTS: &[CustomFault] = &[
         arguments: &[],
     },
     CustomFault {
-        key: "fail-over",
+        key: "failover",
         name: Text::new("Fail over to the replica", "升为主库"),
         help: Text::new(
             "The replica is promoted with only the keys it has received.",

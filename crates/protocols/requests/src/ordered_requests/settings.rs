@@ -25,7 +25,7 @@ pub fn place(instance: NodeId) -> u8 {
 settings! {
     pub struct Settings {
         /// The strategy.
-        strategy: Strategy = choice("way")
+        strategy: Strategy = choice("strategy")
             .named("Strategy", "分发方式")
             .help("How steps are dispatched to threads.", "请求如何分发到线程。"),
         guard: Guard = choice("guard")
@@ -255,7 +255,10 @@ impl Settings {
 
     pub fn conflict(&self) -> Option<Text> {
         if self.guard == Guard::Generation && self.strategy != Strategy::Partitions {
-            return Some(Text::new("guard=generation needs way=partitions", "guard=generation 需要 way=partitions"));
+            return Some(Text::new(
+                "guard=generation needs strategy=partitions",
+                "guard=generation 需要 strategy=partitions",
+            ));
         }
         if self.drains && matches!(self.strategy, Strategy::Any | Strategy::Lock) {
             return Some(Text::new("handover=drained needs a hash ring", "handover=drained 需要一致性哈希"));

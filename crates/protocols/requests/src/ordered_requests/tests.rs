@@ -100,10 +100,10 @@ fn a_broker_loses_nothing_under_restarts_pauses_and_partitions() {
                 for fault in [
                     format!("power={node}@{at}ms&restart={node}@2s"),
                     format!("pause={node}@{at}ms+130s"),
-                    format!("cut={node}/{others}@{at}ms+50s"),
+                    format!("partition={node}/{others}@{at}ms+50s"),
                 ] {
                     let load = "guard=sequence&orders=4&latency-model=uniform&heartbeat=15s&until=5min";
-                    let link = format!("1/ordered-requests?way={strategy}&{load}&seed={seed}&{fault}");
+                    let link = format!("1/ordered-requests?strategy={strategy}&{load}&seed={seed}&{fault}");
                     let verdicts = Run::of(scenario(&link)).verdicts;
                     assert!(verdicts.iter().any(|result| result.property.id == ALL_APPLIED.id));
                     assert!(verdicts.iter().all(|result| result.verdict == Verdict::Holds), "{link}");
@@ -137,13 +137,13 @@ fn suggested(id: &str, key: &str, value: &str) -> Run {
 
 #[test]
 fn the_suggested_lock_does_not_prevent_reordering() {
-    assert!(!holds(&suggested("any-instance", "way", "lock"), IN_ORDER));
+    assert!(!holds(&suggested("any-instance", "strategy", "lock"), IN_ORDER));
 }
 
 #[test]
 fn a_suggested_broker_redelivers_a_crashed_consumers_step() {
     for strategy in [Strategy::Partitions, Strategy::LockedQueue].map(Strategy::key) {
-        let run = suggested("instance-dies", "way", strategy);
+        let run = suggested("instance-dies", "strategy", strategy);
         let recipients = run.trace.steps.iter().filter_map(|step| {
             let StepKind::Deliver(message) = step.kind else { return None };
             let message = run.trace.message(message).payload.get();
@@ -161,7 +161,7 @@ fn a_suggested_broker_runs_until_every_step_is_applied() {
         ("consumer-dies", Strategy::LockedQueue),
         ("consumer-pauses", Strategy::LockedQueue),
     ] {
-        assert!(holds(&suggested(id, "way", strategy.key()), ALL_APPLIED), "{id}");
+        assert!(holds(&suggested(id, "strategy", strategy.key()), ALL_APPLIED), "{id}");
     }
 }
 
@@ -210,7 +210,7 @@ fn a_resent_insert_overwrites_the_update_without_a_write_condition() {
 
 #[test]
 fn a_restarted_sandbox_client_starts_a_new_order() {
-    let mut player = sandbox("?way=partitions&partitions=1");
+    let mut player = sandbox("?strategy=partitions&partitions=1");
     for state in ["inserted", "updated", "deleted", "inserted"] {
         assert_eq!(player.press("Send next step").watch(15.0).field("db", "order"), state);
     }
@@ -222,7 +222,7 @@ fn a_restarted_sandbox_client_starts_a_new_order() {
 
 #[test]
 fn write_conditions_survive_random_sandbox_play() {
-    for (seed, query) in (1..).zip(["?guard=version", "?guard=sequence&way=hash-queue"]) {
+    for (seed, query) in (1..).zip(["?guard=version", "?guard=sequence&strategy=hash-queue"]) {
         let mut player = sandbox(query);
         player.play_randomly(seed, 20, &["Crash", "Pause", "Isolate"]);
         assert!(player.violations().is_empty(), "{player}");

@@ -30,10 +30,14 @@ pub static COMPARISON: Comparison = Comparison {
         "队列不会提高处理能力；这里收到结果的买家更多，只是因为超时后结果仍会推送。有界队列能限制延迟，代价是拒绝一部分请求。库存很少时，先在 Redis 预扣库存：延迟最低，但每丢失一笔订单就会少卖一件。",
     ),
     strategies: &[
-        strategy(Text::new("Direct to the database", "直接写数据库"), &["way=direct"], &[&["drop=g:order.1:db"]]),
-        strategy(Text::new("Unbounded queue", "无界队列"), &["way=queue"], NOT_PUBLISHED),
-        strategy(Text::new("Bounded queue (8)", "有界队列（8 单）"), &["way=bounded-queue", "limit=8"], NOT_PUBLISHED),
-        strategy(Text::new("Reserve in Redis", "Redis 预扣库存"), &["way=in-advance"], NOT_PUBLISHED),
+        strategy(Text::new("Direct to the database", "直接写数据库"), &["strategy=direct"], &[&["drop=g:order.1:db"]]),
+        strategy(Text::new("Unbounded queue", "无界队列"), &["strategy=queue"], NOT_PUBLISHED),
+        strategy(
+            Text::new("Bounded queue (8)", "有界队列（8 单）"),
+            &["strategy=bounded-queue", "limit=8"],
+            NOT_PUBLISHED,
+        ),
+        strategy(Text::new("Reserve in Redis", "Redis 预扣库存"), &["strategy=in-advance"], NOT_PUBLISHED),
     ],
     searched: None,
     trials: &[

@@ -11,7 +11,7 @@ pub const FSYNC: Span = Span::micros(500);
 settings! {
     pub struct Settings {
         /// The strategy.
-        strategy: Strategy = choice("way")
+        strategy: Strategy = choice("strategy")
             .named("Strategy", "削峰方案")
             .help("How requests reach the database.", "请求以什么方式到达数据库。"),
         stock: u32 = number("stock", 1..=1_000_000, 100)

@@ -16,7 +16,7 @@ fn the_burst_formula_matches_the_reference_table() {
         let strategy = if limit > 0.0 { format!("bounded-queue&limit={limit}") } else { "queue".to_owned() };
         let service = 1e6 * 100.0 / capacity;
         let link = format!(
-            "1/peak-shaving?way={strategy}&arrivals={rate}&workers=100&service={service}us&latency=10us&timeout=1h"
+            "1/peak-shaving?strategy={strategy}&arrivals={rate}&workers=100&service={service}us&latency=10us&timeout=1h"
         );
         let mut values = scenario(&link).values;
         values.set("buyers", Value::Number((rate * seconds) as u32));
@@ -36,7 +36,7 @@ fn the_blocking_formula_matches_the_reference_table() {
         let rate = load.parse::<f64>().unwrap() * 10.0;
         let share = share.parse::<f64>().unwrap();
         let link = format!(
-            "1/peak-shaving?way=bounded-queue&limit={capacity}&arrivals={rate}&workers=1&service=100ms&random=both\
+            "1/peak-shaving?strategy=bounded-queue&limit={capacity}&arrivals={rate}&workers=1&service=100ms&random=both\
              &latency=10us&timeout=1h&retries=0"
         );
         let formula = blocking_probability(&Settings::of(&scenario(&link).values));
@@ -61,7 +61,7 @@ fn scenario_answers_match_their_runs() {
         ("undersold?crash=g@before:publish.1:mq&restart=g@16ms&do=db@100ms:reconcile", COUNTS_AGREE),
         ("ack-first?retries=2", ANSWERED),
         ("direct?workers=6", NOT_OVERRUN),
-        ("endless-rush?way=bounded-queue", IN_TIME),
+        ("endless-rush?strategy=bounded-queue", IN_TIME),
         ("oldest-first?policy=drop-late", IN_TIME),
     ] {
         assert!(holds(&Run::of(scenario(&format!("1/peak-shaving-{fixed}"))), spec), "{fixed}");

@@ -7,7 +7,7 @@ use faultline_protocol::prelude::*;
 settings! {
     pub struct Settings {
         /// The strategy.
-        strategy: Strategy = choice("way")
+        strategy: Strategy = choice("strategy")
             .named("Strategy", "迁移方案")
             .help("How rows are migrated to their new shards.", "将数据迁移到新分片的方式。")
             .cited("Vitess, VReplication"),
@@ -276,7 +276,7 @@ impl Settings {
         } else if self.work == Work::TwoKeys && self.placed_by() != Placement::Slots {
             ("work=two-keys needs placement=slots", "work=two-keys 需要 placement=slots")
         } else if needs_log && self.strategy != Strategy::Log {
-            ("rollback and binlog mistakes need way=log", "回滚选项和与 binlog 有关的错误选项都需要 way=log")
+            ("rollback and binlog mistakes need strategy=log", "回滚选项和与 binlog 有关的错误选项都需要 strategy=log")
         } else if compares && !self.strategy.writes_twice() {
             ("verification and repair need a dual-write strategy", "校验和修复需要双写方案")
         } else if self.mistake == Mistake::Unchecked && self.strategy == Strategy::Slots {

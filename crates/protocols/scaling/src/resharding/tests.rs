@@ -16,7 +16,7 @@ fn correct_strategies_are_safe_under_faults() {
             let node = ["m", "s1", "s3", "c1"][seed as usize % 4];
             let at = 3 + 9 * seed;
             let run = run(&format!(
-                "1/resharding?way={strategy}&shards=2&rows=8&batch=3&work=steady&requests=14&latency-model=uniform&\
+                "1/resharding?strategy={strategy}&shards=2&rows=8&batch=3&work=steady&requests=14&latency-model=uniform&\
                  seed={seed}&power={node}@{at}ms&restart={node}@{}ms&pause=s2@{}ms+15ms",
                 at + 4,
                 100 - 7 * seed
@@ -34,7 +34,7 @@ fn share_moved_matches_the_closed_form() {
         ("added=4", 50, 0),
         ("added=2", 67, 0),
         ("placement=ring", 20, 3),
-        ("way=slots", 20, 3),
+        ("strategy=slots", 20, 3),
     ] {
         let run = run(&format!("1/resharding?rows=1200&{how}"));
         assert_eq!(measured(&run, "share-expected"), share, "{how}");

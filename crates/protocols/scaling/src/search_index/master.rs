@@ -6,7 +6,7 @@ use faultline_components::NoTimer;
 use faultline_protocol::prelude::*;
 
 /// The custom fault that promotes the replica.
-pub const FAIL_OVER: &str = "fail-over";
+pub const FAIL_OVER: &str = "failover";
 
 /// The primary term, primary and in-sync replica, as set by the master.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Named)]

@@ -8,7 +8,7 @@ use faultline_protocol::prelude::*;
 settings! {
     pub struct Settings {
         /// The strategy.
-        strategy: Strategy = choice("way")
+        strategy: Strategy = choice("strategy")
             .named("Strategy", "同步方案")
             .help("How a change gets from the database into the index.", "数据库的变更怎样进入索引。"),
         plan: Plan = choice("plan")

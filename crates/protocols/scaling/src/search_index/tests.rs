@@ -50,15 +50,15 @@ fn recommended_fixes_restore_the_property() {
         ("-saved-not-found?refresh=wait-for", FINDS),
         ("-saved-not-found?refresh=true", FINDS),
         ("-list-and-page?list=rows", FINDS),
-        ("-crash-between-writes?way=outbox", AGREES),
-        ("-down-for-a-minute?way=log", AGREES),
-        ("-rolled-back?way=two-writes", COMMITTED),
+        ("-crash-between-writes?strategy=outbox", AGREES),
+        ("-down-for-a-minute?strategy=log", AGREES),
+        ("-rolled-back?strategy=two-writes", COMMITTED),
         ("-rolled-back?do=app@10s:reconcile", AGREES),
-        ("-past-the-outbox?way=log", AGREES),
+        ("-past-the-outbox?strategy=log", AGREES),
         ("-overtaken?versions=external", AGREES),
         ("-deleted-comes-back?removal=mark", STAYS_DELETED),
         ("-deleted-comes-back?delay=f:index.1:es+50s", STAYS_DELETED),
-        ("-dirty-read?way=log", AGREES),
+        ("-dirty-read?strategy=log", AGREES),
         ("-async-translog?translog=request", KEPT),
     ] {
         assert!(holds(&run(link), spec), "{link}");
@@ -120,7 +120,7 @@ fn cdc_with_a_replica_is_safe_under_faults() {
         let promote_at = 140 + seed * 97 % 900;
         let link = format!(
             "?seed={seed}&until=300s&plan={plan}&products=3&workers=4&replicas=1&latency-model=uniform\
-             &power={node}@{crash_at}ms&restart={node}@{}ms&cut=es/es2,m@{partition_at}ms+2s&do=m@{promote_at}ms:fail-over",
+             &power={node}@{crash_at}ms&restart={node}@{}ms&partition=es/es2,m@{partition_at}ms+2s&do=m@{promote_at}ms:failover",
             crash_at + 700,
         );
         let run = run(&link);

@@ -74,7 +74,7 @@ impl Definition for ServiceChain {
     const PROPERTIES: &'static [Property] = properties::PROPERTIES;
     const SERVICE_PROPERTIES: &'static [&'static str] =
         &["few-calls", "no-work-for-nobody", "recovers", "goodput", "answered", "contained", "breaker-probes"];
-    const KEY_TIMEOUTS: &'static [&'static str] = &["timeout", "patience"];
+    const KEY_TIMEOUTS: &'static [&'static str] = &["timeout", "user-timeout"];
     const NATURAL_LIMITS: &'static [&'static str] = &["budget", "errors"];
     const SCENARIOS: &'static [ScenarioSpec] = scenarios::ENTRIES;
     const OPERATIONS: &'static [CustomFault] = operations::OPERATIONS;

@@ -55,7 +55,7 @@ settings! {
                 "Decreasing: the last service uses the call timeout, and each caller's timeout covers all of its callee's attempts.",
                 "逐层递减：最后一层使用“调用超时”的值，其余各层的超时时间都能覆盖下一层的全部重试。",
             ),
-        back_off: Span = time("back-off", Span::ZERO..=DURATION_MAX, Span::ZERO)
+        back_off: Span = time("backoff", Span::ZERO..=DURATION_MAX, Span::ZERO)
             .named("Backoff", "退避时间")
             .help("The delay before the first retry. It doubles with each retry, up to five times.", "首次重试前的等待时间，之后逐次翻倍，最多翻倍五次。")
             .source("Dubbo retries immediately", "Dubbo 会立即重试"),
@@ -117,7 +117,7 @@ settings! {
                 "随机：请求间隔和数据库耗时都服从指数分布，即 M/M/1。",
             ),
         /// The request timeout.
-        user_timeout: Span = time("patience", Span::millis(10)..=DURATION_MAX, Span::seconds(4))
+        user_timeout: Span = time("user-timeout", Span::millis(10)..=DURATION_MAX, Span::seconds(4))
             .named("Client timeout", "客户端超时")
             .help("How long a user waits for a response.", "用户等待响应的最长时间。"),
         errors: u32 = number("errors", 0..=1_000, 0)
@@ -237,7 +237,7 @@ impl Settings {
     /// Whether the parameter can affect a run, given the others.
     pub(super) fn applies(&self, key: &str) -> bool {
         match key {
-            "retries" | "back-off" => self.tries > 1 || self.mistake == Mistake::NoLimit,
+            "retries" | "backoff" => self.tries > 1 || self.mistake == Mistake::NoLimit,
             "budget" => self.retries == Retries::Budget,
             "timeouts" => self.depth > 1 || self.side_service().is_some(),
             "jitter" => self.back_off > Span::ZERO,

@@ -76,7 +76,7 @@ fn budgets_deadlines_and_breakers_hold_under_faults() {
         let path = ["service", "shared-store"][seed / 8 % 2];
         let run = run(&format!(
             "?seed={seed}&retries={retries}&deadlines=on&breaker=on&timing=random&clicks=20&second-path={path}\
-             &back-off=100ms&jitter=on&errors=100&workers=2&do=db@1s:stall.2000&crash={node}@{at}ms&restart={node}@4s"
+             &backoff=100ms&jitter=on&errors=100&workers=2&do=db@1s:stall.2000&crash={node}@{at}ms&restart={node}@4s"
         ));
         assert_eq!(run.ending, Ending::Quiescent);
         assert!([FEW_CALLS, NO_WASTE, BREAKER_PROBES].iter().all(|spec| holds(&run, *spec)), "seed {seed}");

@@ -13,7 +13,7 @@ pub const SEGMENT_MAX: u32 = 1_000_000;
 settings! {
     pub struct Settings {
         /// The strategy.
-        strategy: Strategy = choice("way")
+        strategy: Strategy = choice("strategy")
             .named("Strategy", "发号方案")
             .help("How IDs are generated.", "ID 的生成方式。"),
         generators: u8 = number("generators", 1..=4, 3)

@@ -56,7 +56,7 @@ fn published_ids_decode_and_encode() {
 
 #[test]
 fn leaf_sleeps_once_for_up_to_five_milliseconds() {
-    let mut leaf = worker("way=leaf", 1, 0);
+    let mut leaf = worker("strategy=leaf", 1, 0);
     let mut at = |millisecond| leaf.next(Millisecond(millisecond), 142);
     let id = |sequence| Next::Id(IdFields { time: Millisecond(20), worker: 1, sequence });
     assert_eq!(at(20), id(42));
@@ -75,7 +75,7 @@ fn sequence_overflow_waits_for_the_next_millisecond() {
 
 #[test]
 fn leafs_random_start_only_makes_duplicates_rarer() {
-    let dense = "?way=leaf&generators=1&requests=400&every=50us&crash=g1@21ms&jump=g1@21ms-12ms&restart=g1@21.5ms";
+    let dense = "?strategy=leaf&generators=1&requests=400&every=50us&crash=g1@21ms&jump=g1@21ms-12ms&restart=g1@21.5ms";
     assert!(!holds(&run(dense), UNIQUE));
     assert!(holds(&run(&format!("{dense}&last-time=disk")), UNIQUE));
 }
@@ -104,13 +104,18 @@ fn segments_double_and_halve_within_their_bounds() {
 #[test]
 fn snowflake_ids_skew_eight_shards_and_the_fixes_do_not() {
     assert_eq!(ids(&run("-skew")).iter().filter(|id| id.shard(8) == 0).count(), 186);
-    for query in ["way=leaf", "way=segments", "way=random", "shards=7"] {
+    for query in ["strategy=leaf", "strategy=segments", "strategy=random", "shards=7"] {
         assert!(holds(&run(&format!("-skew?{query}")), EVEN), "{query}");
     }
 }
 
-const SAFE_STRATEGIES: [&str; 5] =
-    ["last-time=disk", "way=leaf&last-time=disk", "way=segments&segment=2", "way=sequence", "way=steps"];
+const SAFE_STRATEGIES: [&str; 5] = [
+    "last-time=disk",
+    "strategy=leaf&last-time=disk",
+    "strategy=segments&segment=2",
+    "strategy=sequence",
+    "strategy=steps",
+];
 
 #[test]
 fn safe_strategies_survive_restarts_and_clock_jumps() {

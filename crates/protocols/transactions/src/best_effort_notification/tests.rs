@@ -106,7 +106,7 @@ fn the_sender_does_not_wait_for_the_receiver() {
 fn any_fault() -> impl Strategy<Value = String> {
     let messages =
         ["a:publish.1:mq", "mq:deliver.1:n", "n:notify.1:b", "b:success.1:n", "n:notify.2:b", "b:success.2:n"];
-    trial::any_fault(&["a", "mq", "n", "b"], &messages, &["cut=cl,a,mq/n,b"])
+    trial::any_fault(&["a", "mq", "n", "b"], &messages, &["partition=cl,a,mq/n,b"])
 }
 
 proptest! {

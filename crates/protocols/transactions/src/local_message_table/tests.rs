@@ -45,7 +45,7 @@ fn any_fault() -> impl Strategy<Value = String> {
     trial::any_fault(
         &["a", "r1", "mq", "b"],
         &["r1:publish.1:mq", "r1:publish.2:mq", "mq:published.1:r1", "mq:deliver.1:b", "b:consumed.1:mq", "b:done.2:a"],
-        &["cut=cl,a,r1/mq,b"],
+        &["partition=cl,a,r1/mq,b"],
     )
 }
 

@@ -273,7 +273,7 @@ impl Settings {
         match key {
             "orders" | "at-once" if self.is_sandbox => false,
             "at-once" => self.orders > 1,
-            "saga-timeout" | "back-off" => self.is_orchestrated(),
+            "saga-timeout" | "backoff" => self.is_orchestrated(),
             _ => true,
         }
     }

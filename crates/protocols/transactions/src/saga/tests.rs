@@ -160,7 +160,7 @@ fn any_fault() -> impl Strategy<Value = String> {
         "p2:compensated.1:c",
         "c:action.1:p3",
     ];
-    trial::any_fault(&["cl", "c", "p1", "p2", "p3"], &messages, &["cut=cl,c,p1/p2,p3", "oneway=p1,p2/c"])
+    trial::any_fault(&["cl", "c", "p1", "p2", "p3"], &messages, &["partition=cl,c,p1/p2,p3", "oneway=p1,p2/c"])
 }
 
 /// The same without an orchestrator.
@@ -174,7 +174,7 @@ fn any_fault_among_services() -> impl Strategy<Value = String> {
         "p2:noted.1:p1",
         "p1:noted.1:p2",
     ];
-    trial::any_fault(&["p1", "p2", "p3"], &messages, &["cut=cl,p1/p2,p3"])
+    trial::any_fault(&["p1", "p2", "p3"], &messages, &["partition=cl,p1/p2,p3"])
 }
 
 const SHORT_TIMEOUTS: [(&str, &str); 3] = [("saga-timeout", "50ms"), ("retry", "20ms"), ("answer-timeout", "200ms")];

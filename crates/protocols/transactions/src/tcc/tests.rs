@@ -105,7 +105,7 @@ fn a_failed_confirm_is_retried_with_the_configured_backoff() {
     let fails = ["do=p2@8ms:fail-confirm.1"];
     let steady = Run::of(trial::scenario_with(ONLY[0], &[], &fails, until));
     assert_eq!(count(&steady, "failed"), 100, "once a second");
-    let doubling = Run::of(trial::scenario_with(ONLY[0], &[("back-off", "doubling"), ("retry", "10s")], &fails, until));
+    let doubling = Run::of(trial::scenario_with(ONLY[0], &[("backoff", "doubling"), ("retry", "10s")], &fails, until));
     assert_eq!(count(&doubling, "failed"), 4, "dtm: at once, after 10 s, 20 s and 40 s more");
     assert_eq!(count(&doubling, "cancel") + count(&steady, "cancel"), 0, "never turned into a cancel");
 }
@@ -133,7 +133,7 @@ fn any_fault() -> impl Strategy<Value = String> {
         "p1:confirmed.1:c",
         "p2:cancelled.1:c",
     ];
-    trial::any_fault(&["cl", "c", "p1", "p2", "p3"], &messages, &["cut=cl,c,p1/p2,p3", "oneway=p1,p2/c"])
+    trial::any_fault(&["cl", "c", "p1", "p2", "p3"], &messages, &["partition=cl,c,p1/p2,p3", "oneway=p1,p2/c"])
 }
 
 /// Also faults at the standby and on its links.
@@ -144,7 +144,7 @@ fn any_fault_with_standby() -> impl Strategy<Value = String> {
         1 => micros().prop_map(|at| format!("crash=c2@{at}us")),
         1 => micros().prop_map(|at| format!("restart=c2@{at}us")),
         1 => (micros(), micros()).prop_map(|(at, long)| format!("pause=c2@{at}us+{long}us")),
-        1 => (micros(), micros()).prop_map(|(at, long)| format!("cut=cl,c/c2,p1,p2,p3@{at}us+{long}us")),
+        1 => (micros(), micros()).prop_map(|(at, long)| format!("partition=cl,c/c2,p1,p2,p3@{at}us+{long}us")),
     ]
 }
 

@@ -151,7 +151,7 @@ fn any_fault() -> impl Strategy<Value = String> {
         "mq:deliver.1:b",
         "b:consumed.1:mq",
     ];
-    trial::any_fault(&["a1", "a2", "db", "mq", "b"], &messages, &["cut=cl,a1,db/a2,mq,b"])
+    trial::any_fault(&["a1", "a2", "db", "mq", "b"], &messages, &["partition=cl,a1,db/a2,mq,b"])
 }
 
 proptest! {

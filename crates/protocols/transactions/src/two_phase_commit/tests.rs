@@ -169,7 +169,7 @@ fn any_fault() -> impl Strategy<Value = String> {
         "p2:inquire.1:c",
         "c:commit.1:p2*2",
     ];
-    support::any_fault(&["cl", "c", "p1", "p2", "p3"], &messages, &["cut=cl,c,p1/p2,p3", "oneway=p1,p2/c"])
+    support::any_fault(&["cl", "c", "p1", "p2", "p3"], &messages, &["partition=cl,c,p1/p2,p3", "oneway=p1,p2/c"])
 }
 
 proptest! {

@@ -100,7 +100,7 @@ fn any_fault() -> impl Strategy<Value = String> {
             0 => format!("crash=s{one}@{at}ms&restart=s{one}@{back}ms"),
             1 => format!("power=s{one}@{at}ms&restart=s{one}@{back}ms"),
             2 => format!("pause=s{one}@{at}ms+{long}ms"),
-            3 => format!("cut=s{one}/s{other},s{}@{at}ms+{long}ms", other % 4 + 1),
+            3 => format!("partition=s{one}/s{other},s{}@{at}ms+{long}ms", other % 4 + 1),
             4 => format!("slow=s{one}:s{other}@{at}ms+100ms~{long}ms"),
             5 => format!("do=s{one}@{at}ms:stand"),
             6 => format!("do=s{one}@{at}ms:hand-over.{other}"),

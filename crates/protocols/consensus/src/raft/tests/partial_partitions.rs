@@ -8,11 +8,11 @@ use faultline_scenario::run::Run;
 /// The parameters and faults of a named topology. The partition starts after `candidate` is elected.
 fn partition(network: &str) -> &'static str {
     match network.split(':').next().expect("a name") {
-        "howard-1" => "servers=5&candidate=3&cut=s4/s1,s3,s5@1s&cut=s5/s1,s2@1s",
-        "cloudflare" => "servers=3&candidate=3&cut=s1/s3@1s",
+        "howard-1" => "servers=5&candidate=3&partition=s4/s1,s3,s5@1s&partition=s5/s1,s2@1s",
+        "cloudflare" => "servers=3&candidate=3&partition=s1/s3@1s",
         "one-way" => "servers=3&candidate=1&oneway=s2,s3/s1@1s",
         "chain of 5, leader in the middle (1-2-3-4-5)" => {
-            "servers=5&candidate=3&cut=s1/s3,s4,s5@1s&cut=s2/s4,s5@1s&cut=s3/s5@1s"
+            "servers=5&candidate=3&partition=s1/s3,s4,s5@1s&partition=s2/s4,s5@1s&partition=s3/s5@1s"
         }
         other => panic!("unknown topology: {other}"),
     }

@@ -63,7 +63,7 @@ fn a_lagging_follower_serves_stale_reads_without_read_index() {
         let at = 250 + 7 * seed;
         let link = format!(
             "1/raft?seed={seed}&reads={reads}&reads-at=3&commands=8&queries=8&interval=20ms&client-timeout=100ms&until=3s\
-             &cut=s1/s3@{at}ms+80ms&crash=s1@500ms&restart=s1@700ms&slow=s2:s3@700ms+200ms~30ms"
+             &partition=s1/s3@{at}ms+80ms&crash=s1@500ms&restart=s1@700ms&slow=s2:s3@700ms+200ms~30ms"
         );
         assert!(holds(&link, LINEARIZABLE) && holds(&link, ANSWERED), "{link}");
     }

@@ -42,7 +42,7 @@ pub const RETRY: Setting<Span> = time("retry", Span::millis(1)..=DURATION_MAX, S
 
 /// Whether the retry interval doubles.
 pub const BACK_OFF: Setting<bool> =
-    either("back-off", const { &[word("none", "fixed", "固定间隔"), word("doubling", "exponential", "指数退避")] })
+    either("backoff", const { &[word("none", "fixed", "固定间隔"), word("doubling", "exponential", "指数退避")] })
         .named("Backoff", "退避策略")
         .help("Whether the retry interval is fixed or doubles each time.", "重试间隔是保持不变，还是每次翻倍。")
         .source("Seata: none; dtm: 10, 20, 40 s …", "Seata：间隔固定；dtm：10、20、40 s…");

@@ -39,13 +39,12 @@ impl ParseError {
 
     /// The whole error as text, for the CLI and for screen readers.
     pub fn sentence(&self) -> Text {
-        let ParseError { part, what, fix: remedy, .. } = self;
-        let fix = if remedy.en.ends_with('?') { remedy.clone() } else { say!("{remedy}.", "{remedy:#}。") };
+        let ParseError { part, what, fix, .. } = self;
         let from = self.range.start + 1;
         if part.is_empty() {
-            return say!("At character {from}: {what}. {fix}", "第 {from} 个字符处：{what:#}。{fix:#}");
+            return say!("At character {from}: {what}. {fix}.", "第 {from} 个字符处：{what:#}。{fix:#}。");
         }
-        say!("“{part}” at character {from}: {what}. {fix}", "第 {from} 个字符处的“{part}”：{what:#}。{fix:#}")
+        say!("“{part}” at character {from}: {what}. {fix}.", "第 {from} 个字符处的“{part}”：{what:#}。{fix:#}。")
     }
 }
 
@@ -174,8 +173,6 @@ pub fn listed<'c>(candidates: impl IntoIterator<Item = &'c str>) -> Text {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::fixture::CATALOGUE;
-    use crate::link::Link;
 
     #[test]
     fn splitting_preserves_positions() {
@@ -208,18 +205,5 @@ mod tests {
         let bad = InputSlice::of(&long).bad(Text::same("x"), Text::same("y"));
         assert_eq!(bad.part.chars().count(), QUOTED_MAX + 1);
         assert_eq!(bad.range, 0..3_000);
-    }
-
-    #[test]
-    fn a_parse_error_converts_to_a_standard_error() {
-        fn read(text: &str) -> Result<Link, Box<dyn Error + Send + Sync>> {
-            Ok(Link::read(text, CATALOGUE)?)
-        }
-
-        let error = read("1/errand?until=soon").unwrap_err();
-        let expected = "“soon” at character 16: invalid time. Use a number with a unit, such as 250us, 12ms or 1.5s.";
-        assert_eq!(error.to_string(), expected);
-        // Error reporters use the alternate form, which for a `Text` is Chinese.
-        assert_eq!(format!("{error:#}"), expected);
     }
 }

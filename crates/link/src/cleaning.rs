@@ -4,11 +4,10 @@
 //! Only text that cannot be part of a link is removed, and the user is told about it. Anything ambiguous stays and is
 //! reported as a parse error.
 
-use super::VERSION;
-use crate::catalogue::Catalogue;
 use crate::parsing::{InputSlice, ParseError};
-use faultline_text::Text;
-use faultline_text::say;
+use crate::route::{Route, VERSION, is_version};
+use faultline_text::{Text, say};
+use percent_encoding::percent_decode_str;
 
 /// How many layers of escaping are undone. The sending app, a redirect and the embedding page may each add one.
 const ESCAPE_DEPTH_MAX: usize = 4;
@@ -72,22 +71,36 @@ struct Char {
 }
 
 /// A cleaned link that remembers where each character was in the input.
-pub struct Sanitized {
+pub(crate) struct Cleaned {
     chars: Vec<Char>,
     /// Descriptions of the removed text.
     removed: Vec<Text>,
     input_bytes: usize,
 }
 
-impl Sanitized {
-    pub fn of(text: &str, catalogue: Catalogue) -> Sanitized {
+impl Cleaned {
+    fn new(text: &str) -> Cleaned {
         let chars = text.char_indices().map(|(from, value)| Char { value, from, to: from + value.len_utf8() });
-        let mut link = Sanitized { chars: chars.collect(), removed: Vec::new(), input_bytes: text.len() };
+        Cleaned { chars: chars.collect(), removed: Vec::new(), input_bytes: text.len() }
+    }
+
+    /// Only without the page's URL and the escapes that a browser adds. Those of separators may be part of a name.
+    pub fn as_written(text: &str) -> Cleaned {
+        let mut link = Cleaned::new(text);
+        if let Some(at) = link.position_of(&['#']) {
+            link.chars.drain(..=at);
+        }
+        link.decode(|chars| percent_escape(chars).filter(|(value, _)| value.is_ascii() && !"&=%".contains(*value)));
+        link
+    }
+
+    pub fn of(text: &str) -> Cleaned {
+        let mut link = Cleaned::new(text);
         link.unescape();
         link.drop_invisible();
         match link.position_of(&['#']) {
             Some(at) => drop(link.chars.drain(..=at)),
-            None => link.strip_page_path(catalogue),
+            None => link.strip_page_path(),
         }
         if let Some(at) =
             link.chars.windows(TEXT_FRAGMENT.len()).position(|run| run.iter().map(|ch| ch.value).eq(TEXT_FRAGMENT))
@@ -101,7 +114,7 @@ impl Sanitized {
         if !link.is_truncated() {
             link.trim();
         }
-        link.normalize_path(catalogue);
+        link.normalize_path();
         link
     }
 
@@ -149,17 +162,26 @@ impl Sanitized {
         self.chars.iter().position(|ch| any.contains(&ch.value))
     }
 
+    /// `escape` returns the character for which the start of a text stands, and the length of that start.
+    fn decode(&mut self, escape: fn(&[Char]) -> Option<(char, usize)>) {
+        let escaped = std::mem::take(&mut self.chars);
+        let mut rest = &escaped[..];
+        while let [first, ..] = rest {
+            let (value, length) = escape(rest).unwrap_or((first.value, 1));
+            self.chars.push(Char { value, from: first.from, to: rest[length - 1].to });
+            rest = &rest[length..];
+        }
+    }
+
     /// Undoes nested percent, HTML and backslash escapes, and converts full-width characters to ASCII.
     fn unescape(&mut self) {
         for _ in 0..ESCAPE_DEPTH_MAX {
-            let escaped = std::mem::take(&mut self.chars);
-            let mut rest = &escaped[..];
-            while let [first, ..] = rest {
-                let (value, length) = unescaped(rest);
-                self.chars.push(Char { value, from: first.from, to: rest[length - 1].to });
-                rest = &rest[length..];
-            }
-            if self.chars.len() == escaped.len() {
+            let length = self.chars.len();
+            self.decode(|chars| {
+                let is_in_name = |(value, length): &(char, usize)| *value == '&' && !begins_pair(&chars[*length..]);
+                markup_escape(chars).or_else(|| percent_escape(chars).filter(|escape| !is_in_name(escape)))
+            });
+            if self.chars.len() == length {
                 break;
             }
         }
@@ -173,11 +195,10 @@ impl Sanitized {
     }
 
     /// Reduces the URL of a scenario's static page, `…/s/<id>/`, to the ID.
-    fn strip_page_path(&mut self, catalogue: Catalogue) {
+    fn strip_page_path(&mut self) {
         let ends = self.position_of(&['?']).unwrap_or(self.chars.len());
         let path: Vec<&[Char]> = self.chars[..ends].split(|ch| ch.value == '/').collect();
-        let is_page = |pair: &[&[Char]]| to_string(pair[0]) == "s" && catalogue.find(&to_string(pair[1])).is_some();
-        let Some(page) = path.windows(2).find(|pair| is_page(pair)) else { return };
+        let Some(page) = path.windows(2).rfind(|pair| to_string(pair[0]) == "s" && !pair[1].is_empty()) else { return };
         let tail = &self.chars[ends..];
         self.chars = [page[1], tail].concat();
     }
@@ -224,7 +245,7 @@ impl Sanitized {
         // Each part starts with its separator.
         for part in parts.chunk_by(|_, next| next.value != '&') {
             let text = to_string(&part[1..]);
-            if follows(text.split('=').next().unwrap_or_default()) || WECHAT_TRACKING.contains(&text.as_str()) {
+            if is_tracking(text.split('=').next().unwrap_or_default()) || WECHAT_TRACKING.contains(&text.as_str()) {
                 self.record_removed(&text);
             } else if part.len() > 1 {
                 let mark = if self.chars.len() == path { '?' } else { '&' };
@@ -243,8 +264,15 @@ impl Sanitized {
         let closes = |ch: &&Char| CLOSING.contains(ch.value) || opens(ch.value) || ch.value.is_whitespace();
         let link = &self.chars[..self.prose_start()];
         let ends = link.len() - link.iter().rev().take_while(closes).count();
-        let tail = self.chars.split_off(ends);
+        let tail = self.chars.split_off(ends.max(self.end_of_history()));
         self.record_removed(to_string(&tail).trim());
+    }
+
+    /// A packed history may end in `_`, which is otherwise Markdown's.
+    fn end_of_history(&self) -> usize {
+        let path = Route::History("").to_string();
+        let Some(packed) = self.text().strip_prefix(&path).map(str::to_owned) else { return 0 };
+        path.len() + packed.bytes().take_while(|byte| byte.is_ascii_alphanumeric() || b"-_".contains(byte)).count()
     }
 
     /// Where prose follows the link without a space, as in Chinese. Links are ASCII, but non-ASCII text is kept if it
@@ -257,13 +285,11 @@ impl Sanitized {
         if is_part || may_be_link { all } else { at }
     }
 
-    /// Adds the version to a bare scenario or protocol ID, and removes a trailing slash.
-    fn normalize_path(&mut self, catalogue: Catalogue) {
+    /// Adds the version to a bare ID, and removes a trailing slash.
+    fn normalize_path(&mut self) {
         let ends = self.position_of(&['?']).unwrap_or(self.chars.len());
         let path = to_string(&self.chars[..ends]);
-        // Looking for what is no ID would load every protocol's chunk.
-        let may_be_id = !path.contains('/');
-        if may_be_id && (catalogue.protocol(&path).is_some() || catalogue.find(&path).is_some()) {
+        if !path.is_empty() && !path.contains('/') && !is_version(&path) {
             let from = self.chars.first().map_or(0, |ch| ch.from);
             let version = VERSION.chars().chain(['/']).map(|value| Char { value, from, to: from });
             self.chars.splice(..0, version);
@@ -294,7 +320,7 @@ fn begins_with_unit(chars: &[Char]) -> bool {
 }
 
 /// Whether a key is a tracking parameter.
-pub fn follows(key: &str) -> bool {
+fn is_tracking(key: &str) -> bool {
     TRACKING_KEYS.iter().any(|known| match known.strip_suffix('*') {
         Some(prefix) => key.starts_with(prefix),
         None => *known == key,
@@ -308,30 +334,40 @@ pub fn is_invisible(value: char) -> bool {
         || matches!(value, '\u{ad}' | '\u{200b}'..='\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2060}'..='\u{206f}' | '\u{feff}')
 }
 
-/// Decodes one escape, if there is one. Returns the first character and the number of characters consumed.
-fn unescaped(chars: &[Char]) -> (char, usize) {
+/// Whether a key with its value or a flag follows, so that an escaped `&` before it is a separator.
+fn begins_pair(chars: &[Char]) -> bool {
+    const KEY_MAX: usize = 64;
+    let start = to_string(&chars[..chars.len().min(KEY_MAX)]);
+    let rest = start.trim_start_matches(|value: char| value.is_ascii_alphanumeric() || "-_.;".contains(value));
+    let has_value = ["=", "%3D", "%3d", "%25"].iter().any(|mark| rest.starts_with(mark));
+    has_value || ["embed", "readonly", "loop", "amp", "#", "%23"].iter().any(|word| start.starts_with(word))
+}
+
+/// An escape of HTML, or the backslash with which shells and Markdown escape punctuation.
+fn markup_escape(chars: &[Char]) -> Option<(char, usize)> {
     let starts_with =
         |mark: &&&str| chars.len() >= mark.len() && mark.chars().zip(chars).all(|(value, ch)| value == ch.value);
     if let Some(mark) = HTML_AMPERSANDS.iter().find(starts_with) {
-        return ('&', mark.len());
+        return Some(('&', mark.len()));
     }
-    // Shells and Markdown escape punctuation with a backslash.
-    if let [ch, next, ..] = chars
-        && ch.value == '\\'
-        && next.value.is_ascii_punctuation()
-    {
-        return (next.value, 2);
+    match chars {
+        [ch, next, ..] if ch.value == '\\' && next.value.is_ascii_punctuation() => Some((next.value, 2)),
+        _ => None,
     }
-    let digit = |index: usize| chars.get(index).and_then(|ch| ch.value.to_digit(16));
-    let byte = |index: usize| {
-        let is_escape = chars.get(index).is_some_and(|ch| ch.value == '%');
-        is_escape.then(|| Some((digit(index + 1)? * 16 + digit(index + 2)?) as u8)).flatten()
-    };
-    // A non-ASCII character has one escape per UTF-8 byte.
-    let bytes: Vec<u8> = (0..4).map_while(|index| byte(3 * index)).collect();
-    let value = (1..=bytes.len()).find_map(|length| {
-        let value = std::str::from_utf8(&bytes[..length]).ok()?.chars().next()?;
-        Some((value, 3 * length))
-    });
-    value.unwrap_or((chars[0].value, 1))
+}
+
+/// A character has one escape for each of its bytes in UTF-8.
+fn percent_escape(chars: &[Char]) -> Option<(char, usize)> {
+    if chars.first()?.value != '%' {
+        return None;
+    }
+    for bytes in 1..=4 {
+        let escapes = to_string(chars.get(..3 * bytes)?);
+        if let Ok(decoded) = percent_decode_str(&escapes).decode_utf8()
+            && decoded.len() == bytes
+        {
+            return Some((decoded.chars().next()?, 3 * bytes));
+        }
+    }
+    None
 }
