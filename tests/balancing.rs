@@ -8,10 +8,10 @@ use faultline_catalogue::CATALOGUE;
 use faultline_cli::{BAD_INPUT, FINE};
 use faultline_components::balancing::algorithms::{EnvoyRing, Maglev, NginxRing, NginxSmooth, jump};
 use faultline_components::balancing::{Balancer, Fleet, Provider, Request};
+use faultline_figure::wire::WireShownRun;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::Link;
 use faultline_scenario::run::Run;
-use faultline_scenario::wire::WireRun;
 use faultline_search::fault_injection;
 use faultline_search::model_check;
 use serde_json::Value;
@@ -190,7 +190,7 @@ fn an_algorithm_is_checked_only_against_its_guarantees() {
         let (some, all): (Vec<&str>, Vec<&str>) = result.partition(|id| GUARANTEES.contains(id));
         assert_eq!((some, all.len()), (guaranteed.to_vec(), 5), "{parameters}");
         // The wire format keeps each verdict with its property.
-        let decoded = WireRun::of(&run).into_run(run.scenario.clone()).unwrap();
+        let decoded = WireShownRun::of(&run.clone().into()).into_run(run.scenario.clone()).unwrap();
         let verdicts = |run: &Run| {
             run.verdicts.iter().map(|result| (result.property.id, result.verdict.clone())).collect::<Vec<_>>()
         };

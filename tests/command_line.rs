@@ -17,10 +17,10 @@ mod own_code;
 
 use faultline_catalogue::CATALOGUE;
 use faultline_cli::{BAD_INPUT, FINE, INCOMPLETE, VIOLATED};
+use faultline_figure::ShownRun;
 use faultline_protocol::Protocol;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::Link;
-use faultline_scenario::run::Run;
 use serde_json::Value;
 use std::process::Command;
 use std::sync::LazyLock;
@@ -138,7 +138,7 @@ fn the_binary_returns_the_documented_exit_codes() {
     let (code, out, err) = program(&["run", "#1/2pc-all-yes", "--json"]);
     assert_eq!((code, err.as_str()), (Some(FINE), ""));
     let end: Value = serde_json::from_str(out.lines().last().unwrap()).unwrap();
-    let run = Run::of(catalogue().find("2pc-all-yes").unwrap().scenario());
+    let run = ShownRun::of(catalogue().find("2pc-all-yes").unwrap().scenario());
     assert_eq!(end["digest"], run.digest.to_string());
     assert_eq!(program(&["run", "1/2pc-all-yes?model=1&digest=00000000"]).0, Some(INCOMPLETE));
     let (code, out, err) = program(&["run", "1/2pc?crash=x@5ms"]);

@@ -215,7 +215,7 @@ fn use_url_sync(state: &Shared<State>) {
 }
 
 fn is_figure_edited(before: &State, now: &State) -> bool {
-    let [old, new] = [before, now].map(|state| state.player.run.scenario.values.figure_edits());
+    let [old, new] = [before, now].map(|state| state.player.run.scenario.figure_edits.as_ref());
     old != new && before.links_opened == now.links_opened
 }
 

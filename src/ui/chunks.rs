@@ -39,7 +39,7 @@
 use faultline_link::{Address, Route};
 use faultline_protocol::Protocol;
 use faultline_scenario::catalogue::scenarios_of;
-use faultline_state::address::{CATALOGUE, FRONT};
+use faultline_state::address::CATALOGUE;
 use js_sys::Promise;
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::{JsFuture, spawn_local};

@@ -4,11 +4,11 @@ use super::{KNOWN, run};
 use faultline_chapters::live::{Outcome, check_task};
 use faultline_chapters::{Attempt, CHAPTERS, Chapter, Search, Task, asking};
 use faultline_check::Verdict;
-use faultline_scenario::run::Run;
+use faultline_figure::ShownRun;
 use faultline_search::default_search;
 use faultline_search::default_search::Request;
 
-fn ends<'a>(run: &'a Run, property: &str) -> &'a Verdict {
+fn ends<'a>(run: &'a ShownRun, property: &str) -> &'a Verdict {
     let result = run.verdicts.iter().find(|result| result.property.id == property);
     &result.unwrap_or_else(|| panic!("no property {property}")).verdict
 }
@@ -27,7 +27,7 @@ fn a_task_starts_unsolved_and_one_of_its_attempts_solves_it() {
         assert_eq!(ends(&run(task.search.run), task.search.property).word(), "holds", "{id}: it is solved already");
         let solves = |attempt: &&Attempt| {
             let link = task.attempted(attempt, KNOWN).unwrap_or_else(|bad| panic!("{id}: {}", bad.sentence()));
-            let injected = Run::of(link.scenario.clone()).trace.injected;
+            let injected = ShownRun::of(link.scenario.clone()).trace.injected.clone();
             assert!(injected.iter().all(|steps| !steps.is_empty()), "{id}: “{}” never triggers", attempt.name);
             checked(task, &link.to_string()).broken
         };

@@ -5,9 +5,9 @@ use crate::catalogue::KNOWN;
 use crate::command::streams;
 use faultline_catalogue::COMPARISONS;
 use faultline_cli::FINE;
+use faultline_figure::ShownRun;
 use faultline_protocol::comparison::{Column, Comparison};
 use faultline_scenario::link::Link;
-use faultline_scenario::run::Run;
 use faultline_search::comparison_table::{Tabulation, figure, link};
 use faultline_search::share::Share;
 use std::fs;
@@ -73,7 +73,7 @@ fn every_metric_links_to_a_run_that_reproduces_it() {
                     };
                     let link = link(strategy, load, seed);
                     let scenario = Link::read(&link, KNOWN).unwrap_or_else(|bad| panic!("{}", bad.sentence())).scenario;
-                    let measures = Run::of(scenario).measures();
+                    let measures = ShownRun::of(scenario).measures();
                     let shown = measures.iter().find(|measure| measure.id == spread.id).expect("the same measures");
                     assert_eq!(
                         shown.value,

@@ -4,37 +4,37 @@ use super::steps::assert_fits;
 use super::suggestions::{applied, edited_runs};
 use crate::catalogue::{KNOWN, run};
 use faultline_export::{Export, Form};
+use faultline_figure::ShownRun;
+use faultline_figure::difference::Edit;
+use faultline_figure::outline::{Row, RowKind};
 use faultline_figure::pair::Pair;
 use faultline_picture::panel::Topic;
 use faultline_picture::steps::pair::{Contents, PairPicture};
 use faultline_picture::steps::stage::suited_to;
 use faultline_protocol::entry::SuggestedChange;
-use faultline_scenario::edits::Edit;
 use faultline_scenario::link::{Link, Picture};
-use faultline_scenario::outline::{Row, RowKind};
-use faultline_scenario::run::Run;
 use faultline_text::Language;
 
 const KEY_PER_ATTEMPT: &str = "1/idempotent-request-answer-lost?mistake=key-per-attempt";
 
-fn columns(run: &Run) -> Vec<&str> {
+fn columns(run: &ShownRun) -> Vec<&str> {
     run.outline().columns.iter().map(|column| &*column.name.en).collect()
 }
 
-fn texts(run: &Run) -> Vec<String> {
+fn texts(run: &ShownRun) -> Vec<String> {
     let texts = |row: &Row| [Some(row.label.to_string()), row.note.as_ref().map(ToString::to_string)];
     run.outline().rows.iter().flat_map(texts).flatten().collect()
 }
 
-fn changed(run: &Run) -> String {
+fn changed(run: &ShownRun) -> String {
     Edit::of(run).and_then(|edit| edit.sentence()).unwrap().to_string()
 }
 
-fn listed(run: &Run) -> String {
+fn listed(run: &ShownRun) -> String {
     Edit::of(run).unwrap().changes().iter().map(ToString::to_string).collect::<Vec<_>>().join("\n")
 }
 
-fn pair(run: &Run) -> Pair<'_> {
+fn pair(run: &ShownRun) -> Pair<'_> {
     Pair::of(run, run.outline(), run.counterpart().unwrap())
 }
 
@@ -135,7 +135,7 @@ fn an_exported_pair_has_both_verdicts_and_not_the_original_answer() {
     let beside = format!("{KEY_PER_ATTEMPT}&view=compare&beside=idempotent-request-answer-lost");
     for (text, form) in [(format!("{KEY_PER_ATTEMPT}&picture=pair"), Form::Picture), (beside, Form::Small)] {
         let link = Link::read(&text, KNOWN).unwrap();
-        let picture = Export::of(&Run::of(link.scenario.clone()), &link).unwrap().write(form).unwrap();
+        let picture = Export::of_shown(&ShownRun::of(link.scenario.clone()), &link).unwrap().write(form).unwrap();
         for phrase in [">Before<", ">After: ", ">key difference<", "No order was charged twice", "The customer was"] {
             assert!(picture.contains(phrase), "{text} lacks {phrase}");
         }
@@ -144,7 +144,7 @@ fn an_exported_pair_has_both_verdicts_and_not_the_original_answer() {
 }
 
 /// The nodes that have a column, if the other run has them too.
-fn shown_nodes(run: &Run, other: &Run) -> Vec<&'static str> {
+fn shown_nodes(run: &ShownRun, other: &ShownRun) -> Vec<&'static str> {
     let nodes = run.outline().columns.iter().flat_map(|column| &column.nodes);
     nodes
         .map(|node| run.topology.nodes[node.index()].name)
@@ -152,10 +152,11 @@ fn shown_nodes(run: &Run, other: &Run) -> Vec<&'static str> {
         .collect()
 }
 
-fn is_stable(before: &Run, after: &Run) -> bool {
+fn is_stable(before: &ShownRun, after: &ShownRun) -> bool {
     let [old, new] = [shown_nodes(before, after), shown_nodes(after, before)];
-    let arrows = |run: &Run| run.outline().rows.iter().filter(|row| matches!(row.kind, RowKind::Messages(_))).count();
-    let picture = |run: &Run| (suited_to(run) == Picture::Subject).then(|| Topic::of(run));
+    let arrows =
+        |run: &ShownRun| run.outline().rows.iter().filter(|row| matches!(row.kind, RowKind::Messages(_))).count();
+    let picture = |run: &ShownRun| (suited_to(run) == Picture::Subject).then(|| Topic::of(run));
 
     new.iter().filter(|name| old.contains(name)).eq(&old)
         && after.outline().columns.len() <= before.outline().columns.len() + 1

@@ -2,11 +2,11 @@
 
 use super::runs;
 use faultline_export::card;
+use faultline_figure::ShownRun;
 use faultline_picture::panel::{Kind, Topic};
 use faultline_picture::steps::stage;
 use faultline_picture::svg::TOKENS;
 use faultline_scenario::link::Picture;
-use faultline_scenario::run::Run;
 use faultline_text::Language;
 
 /// An element, and the start of its class.
@@ -37,7 +37,7 @@ fn assert_marks(id: &str, picture: &str, marks: &[Mark]) {
     }
 }
 
-fn assert_run_is_drawn(id: &str, card: &str, run: &Run) {
+fn assert_run_is_drawn(id: &str, card: &str, run: &ShownRun) {
     let (key, marks) = subject_marks(Topic::of(run));
 
     // Checked apart, because the steps and the subject share some classes.
@@ -90,7 +90,7 @@ mod release {
                 let link = Link { language: Some(language), ..link.clone() };
                 let has_database = listed.protocol.source().is_some_and(|source| source.has_database());
                 for form in Form::ALL.iter().filter(|form| has_database || **form != Form::Sql) {
-                    match Export::of(run, &link).and_then(|export| export.write(*form)) {
+                    match Export::of_shown(run, &link).and_then(|export| export.write(*form)) {
                         Ok(text) => assert!(text.len() > 200, "{} as {}: {text}", scenario_spec.id, form.word()),
                         Err(sentence) => {
                             assert!(

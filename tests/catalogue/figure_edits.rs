@@ -3,23 +3,23 @@
 use super::steps::assert_fits;
 use crate::catalogue::{KNOWN, run, runs};
 use faultline_export::{Export, Form};
+use faultline_figure::ShownRun;
 use faultline_figure::draft::Draft;
+use faultline_figure::edits::encoding::encode;
+use faultline_figure::outline::sheet::Sheet;
+use faultline_figure::outline::{Reason, Row, RowKind};
 use faultline_figure::pair::Pair;
 use faultline_picture::steps::Steps;
 use faultline_protocol::annotation::{Annotation, Extra, Figure, Name};
 use faultline_protocol::card::literal;
-use faultline_scenario::figure_edits::encoding::encode;
 use faultline_scenario::link::Link;
-use faultline_scenario::outline::sheet::Sheet;
-use faultline_scenario::outline::{Reason, Row, RowKind};
-use faultline_scenario::run::Run;
 use faultline_sim::trace::NodeId;
 use faultline_text::{Language, Text};
 
 const CHARGED_TWICE: &str = "1/idempotent-request-answer-lost?mistake=key-per-attempt";
 const PAY: &str = "1/own?drop=bank:charge-reply:api";
 
-fn edited(run: &Run, edits: impl IntoIterator<Item = Annotation>) -> Run {
+fn edited(run: &ShownRun, edits: impl IntoIterator<Item = Annotation>) -> ShownRun {
     run.with_figure_edits(encode(&Figure::from_iter(edits)).unwrap())
 }
 
@@ -35,7 +35,7 @@ fn omit(row: impl Into<Name>) -> Annotation {
     Annotation::Omit(vec![row.into()].into())
 }
 
-fn sheet(run: &Run) -> Sheet {
+fn sheet(run: &ShownRun) -> Sheet {
     Draft::of(run, None).sheets.remove(0)
 }
 
@@ -43,17 +43,17 @@ fn sentences(rows: &[Row]) -> Vec<&str> {
     rows.iter().map(|row| &*row.sentence.en).collect()
 }
 
-fn reasons(run: &Run) -> Vec<Reason> {
+fn reasons(run: &ShownRun) -> Vec<Reason> {
     run.outline().unapplied.iter().map(|unapplied| unapplied.reason).collect()
 }
 
-fn export(run: &Run, query: &str, form: Form) -> String {
+fn export(run: &ShownRun, query: &str, form: Form) -> String {
     let link = Link { scenario: run.scenario.clone(), ..Link::read(query, KNOWN).unwrap() };
-    Export::of(run, &link).unwrap().write(form).unwrap()
+    Export::of_shown(run, &link).unwrap().write(form).unwrap()
 }
 
 /// Every scenario, and a program, whose rows are chosen by rules.
-fn each_run(check: impl Fn(&Run, &str)) {
+fn each_run(check: impl Fn(&ShownRun, &str)) {
     for (listed, run) in runs().iter() {
         check(run, listed.scenario_spec.id);
     }
@@ -216,7 +216,7 @@ fn a_typical_figure_adds_under_600_characters_and_its_file_reopens_it() {
     assert!(whole.len() - plain.len() < 600, "{whole}");
 
     let link = faultline_export::carrier::read(export(&run, CHARGED_TWICE, Form::Picture).as_bytes(), KNOWN).unwrap();
-    assert_eq!(Run::of(link.scenario).figure_edits(), run.figure_edits());
+    assert_eq!(ShownRun::of(link.scenario).figure_edits(), run.figure_edits());
 }
 
 #[test]

@@ -1,6 +1,7 @@
 //! The picture of every catalogue scenario at phone and desktop size: cards, labels, folding and the resting frame.
 
 use crate::catalogue::KNOWN;
+use faultline_figure::ShownRun;
 use faultline_picture::flow::camera::{Camera, TILE_PX, tile_start};
 use faultline_picture::flow::flow_layout::LEAD_PX;
 use faultline_picture::flow::lanes::Area;
@@ -13,7 +14,6 @@ use faultline_protocol::Value;
 use faultline_scenario::Scenario;
 use faultline_scenario::catalogue::Listed;
 use faultline_scenario::link::Link;
-use faultline_scenario::run::Run;
 use faultline_sim::fault::{Fault, InjectionPoint};
 use faultline_sim::time::{Instant, Span};
 use faultline_sim::trace::{EventIndex, MessageIndex, NodeId};
@@ -31,20 +31,20 @@ static PICTURES: LazyLock<Vec<(Listed, Picture)>> =
     LazyLock::new(|| crate::catalogue::runs().iter().map(|(listed, run)| (*listed, Picture::of_run(run))).collect());
 
 struct Picture {
-    run: &'static Run,
+    run: &'static ShownRun,
     axis: Axis,
     flow: Flow,
 }
 
 impl Picture {
-    fn of_run(run: &'static Run) -> Picture {
+    fn of_run(run: &'static ShownRun) -> Picture {
         let axis = Axis::of(run, Scale::Folded);
         let flow = Flow::of(run, &axis);
         Picture { run, axis, flow }
     }
 
     fn of_scenario(scenario: Scenario) -> Picture {
-        Picture::of_run(Box::leak(Box::new(Run::of(scenario))))
+        Picture::of_run(Box::leak(Box::new(ShownRun::of(scenario))))
     }
 
     fn of(id: &str) -> Picture {

@@ -5,6 +5,7 @@ use crate::catalogue::KNOWN;
 use crate::lease;
 use crate::wild::{LIMITS, Picks, any_picks, any_scenario, cases, with_faults};
 use faultline_catalogue::CATALOGUE;
+use faultline_figure::ShownRun;
 use faultline_figure::talk;
 use faultline_figure::talk::Talk;
 use faultline_protocol::Protocol;
@@ -12,7 +13,6 @@ use faultline_scenario::Scenario;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::{Link, mismatch};
 use faultline_scenario::notation::{Notation, is_fault_key};
-use faultline_scenario::run::Run;
 use proptest::prelude::*;
 use std::collections::HashMap;
 use std::fs;
@@ -41,14 +41,14 @@ proptest! {
 
     #[test]
     fn a_random_scenario_round_trips_and_runs_to_the_same_digest(scenario in scenario()) {
-        let run = Run::within(scenario.clone(), LIMITS);
+        let run = ShownRun::within(scenario.clone(), LIMITS);
         let link = Link::of(scenario).sharing(&run, None);
         let text = link.to_string();
         prop_assert!(text.len() < 2_000, "{}", text);
         let again = Link::read(&text, Catalogue(&ALL));
         let again = again.map_err(|error| TestCaseError::fail(format!("{text}: {}", error.sentence())))?;
         prop_assert_eq!(again.to_string(), text.clone());
-        let rerun = Run::within(again.scenario.clone(), LIMITS);
+        let rerun = ShownRun::within(again.scenario.clone(), LIMITS);
         prop_assert_eq!(again.digest.and_then(|digest| mismatch(digest, rerun.digest)), None);
         prop_assert_eq!((rerun.digest, rerun.len()), (run.digest, run.len()), "{}", text);
         // The first, middle and last events are narrated in both languages.
@@ -210,7 +210,7 @@ fn every_link_of_the_corpus_opens_and_replays() {
         let link = Link::read(text, KNOWN).unwrap_or_else(|error| panic!("{text}: {}", error.sentence()));
         let is_outdated = link.scenario.version != link.scenario.protocol.version();
         assert_eq!(link.warning().is_some(), is_outdated, "{text}: {:?}", link.warning());
-        let now = digests.entry(key(&link.scenario)).or_insert_with(|| Run::of(link.scenario).digest).to_string();
+        let now = digests.entry(key(&link.scenario)).or_insert_with(|| ShownRun::of(link.scenario).digest).to_string();
         if is_outdated && is_blessing {
             *current_digest = Some(now.clone());
         }

@@ -1,10 +1,10 @@
 //! Live's pace and picture, for every sandbox and scenario.
 
 use crate::catalogue::{KNOWN, run};
+use faultline_figure::ShownRun;
+use faultline_figure::live::{Input, Observer, Pace};
 use faultline_picture::flow::Area;
 use faultline_picture::live::{Key, Sprite, Stage, target_at};
-use faultline_scenario::live::{Input, Observer, Pace};
-use faultline_scenario::run::Run;
 use faultline_sim::fault::Fault;
 use faultline_sim::time::Instant;
 use faultline_sim::trace::NodeId;
@@ -20,14 +20,14 @@ pub(super) fn sandboxes() -> impl Iterator<Item = Player> {
     KNOWN.sandboxes().map(|listed| Player::open(KNOWN, &format!("1/{}", listed.scenario_spec.id)))
 }
 
-pub(super) fn frame(run: &Run, stage: &mut Stage, now: Instant) -> Vec<Sprite> {
+pub(super) fn frame(run: &ShownRun, stage: &mut Stage, now: Instant) -> Vec<Sprite> {
     let event = run.trace.event_at(now);
     stage.shot(run, &run.scene(event), &Observer::default().moment(run, event)).frame(now.as_micros() as f64)
 }
 
 /// Every node is in view and can be tapped, and no label covers another. Returns the zoom.
 #[track_caller]
-fn assert_legible(run: &Run, now: Instant, size: (f64, f64), what: &str) -> f64 {
+fn assert_legible(run: &ShownRun, now: Instant, size: (f64, f64), what: &str) -> f64 {
     let mut stage = Stage::of(run, size, Language::English);
     let sprites = frame(run, &mut stage, now);
     let zoom = stage.zoom();
@@ -64,7 +64,7 @@ fn every_sandbox_fits_every_screen_at_full_size() {
 }
 
 /// What a reader could not read in a frame. `expected` has lines of [`Player::contents`].
-fn illegible(sprites: &[Sprite], run: &Run, expected: &[&str]) -> Vec<String> {
+fn illegible(sprites: &[Sprite], run: &ShownRun, expected: &[&str]) -> Vec<String> {
     let texts = |sprite: &Sprite| -> Vec<String> {
         let elements = sprite.svg.split("</text>").filter(|element| element.contains("<text"));
         elements.filter_map(|element| Some(element.rsplit_once('>')?.1.to_owned())).collect()

@@ -2,10 +2,10 @@
 
 use crate::catalogue::KNOWN;
 use faultline_check::Verdict;
+use faultline_figure::ShownRun;
 use faultline_locks::components::locking::property;
 use faultline_protocol::Protocol;
 use faultline_scenario::catalogue::Listed;
-use faultline_scenario::run::Run;
 use faultline_sim::show::{
     Condition, ConditionKind, Holder, LockState, Panel, Queue, ResourceWrite, WaitsOn, WriterStatus,
 };
@@ -18,8 +18,8 @@ fn locks() -> impl Iterator<Item = Listed> {
     KNOWN.scenarios().filter(move |listed| guards(listed.protocol))
 }
 
-fn run(id: &str) -> Run {
-    Run::of(KNOWN.find(id).unwrap_or_else(|| panic!("no scenario {id}")).scenario())
+fn run(id: &str) -> ShownRun {
+    ShownRun::of(KNOWN.find(id).unwrap_or_else(|| panic!("no scenario {id}")).scenario())
 }
 
 fn queue(panels: &[Panel]) -> &Queue {
@@ -38,7 +38,7 @@ fn holder(queue: &Queue) -> Option<&Holder> {
 }
 
 /// Every write of a run: its client, whether it was accepted, and its status.
-fn writes(run: &Run) -> Vec<(&'static str, bool, WriterStatus)> {
+fn writes(run: &ShownRun) -> Vec<(&'static str, bool, WriterStatus)> {
     let scene = run.scene(run.len() - 1);
     let summary = |write: &ResourceWrite| (run.topology.name(write.node), write.accepted, write.status);
     queue(&scene.panels).writes.iter().map(summary).collect()
@@ -47,7 +47,7 @@ fn writes(run: &Run) -> Vec<(&'static str, bool, WriterStatus)> {
 #[test]
 fn the_panel_matches_the_conditions_in_the_trace() {
     for listed in locks() {
-        let run = Run::of(listed.scenario());
+        let run = ShownRun::of(listed.scenario());
         for scene in run.scenes() {
             let what = format!("{}, event {}", listed.scenario_spec.id, scene.event);
             let queue = queue(&scene.panels);
@@ -85,7 +85,7 @@ fn the_panel_matches_the_conditions_in_the_trace() {
 #[test]
 fn a_stale_overwrite_is_marked_at_the_violation() {
     for listed in locks() {
-        let run = Run::of(listed.scenario());
+        let run = ShownRun::of(listed.scenario());
         let checked =
             run.verdicts.iter().find(|checked| checked.property.id == property::NO_STALE_WRITE.id).expect("a property");
         let broken: Option<Instant> = match &checked.verdict {

@@ -4,9 +4,10 @@ use super::suggestions::edited_runs;
 use crate::catalogue::{KNOWN, run, runs};
 use Expected::*;
 use faultline_check::{Extent, Measure, Unit};
+use faultline_figure::ShownRun;
 use faultline_protocol::Family::{self, *};
 use faultline_scenario::link::Link;
-use faultline_scenario::run::{PropertyVerdict, Run};
+use faultline_scenario::run::PropertyVerdict;
 use faultline_scenario::side_by_side::{are_comparable, carry};
 use faultline_sim::time::Instant;
 use faultline_sim::trace::Ending;
@@ -91,7 +92,7 @@ const RELATIONS: &[Relation] = &[
 
 impl Relation {
     /// Whether a property fails, and whether a measure shows that. `None` if the run lacks either.
-    fn sides(&self, run: &Run, measures: &[Measure]) -> Option<(bool, bool)> {
+    fn sides(&self, run: &ShownRun, measures: &[Measure]) -> Option<(bool, bool)> {
         let measures: Vec<&Measure> = measures.iter().filter(|it| self.measures.contains(&&*it.id)).collect();
         let is_related = |result: &&PropertyVerdict| self.properties.contains(&result.property.id);
         let verdicts: Vec<&PropertyVerdict> = run.verdicts.iter().filter(is_related).collect();
@@ -105,7 +106,7 @@ impl Relation {
 }
 
 impl Expected {
-    fn is_shown_by(self, measure: &Measure, run: &Run) -> bool {
+    fn is_shown_by(self, measure: &Measure, run: &ShownRun) -> bool {
         let is_open = measure.extent != Extent::Over;
         match self {
             Open => is_open,
@@ -117,7 +118,7 @@ impl Expected {
 }
 
 /// Every completion takes a message, so a rate that holds for the whole run cannot exceed theirs.
-fn is_diluted(run: &Run, rate: &Measure) -> bool {
+fn is_diluted(run: &ShownRun, rate: &Measure) -> bool {
     let scale = if rate.unit == Unit::Tenths { 10 } else { 1 };
     let messages = scale * run.trace.messages.len() as u64;
     rate.value.unwrap_or(0) <= (messages * 1_000_000).div_ceil(run.scenario.until.as_micros())
@@ -137,7 +138,7 @@ impl Audit {
         Audit { contradictions: Vec::new(), failures_seen: vec![0; RELATIONS.len()] }
     }
 
-    fn check(&mut self, run: &Run) {
+    fn check(&mut self, run: &ShownRun) {
         let measures = run.measures();
         let mut wrong = Vec::new();
         for (relation, seen) in RELATIONS.iter().zip(&mut self.failures_seen) {
@@ -167,12 +168,12 @@ impl Audit {
 }
 
 /// The runs that *Side by side* offers.
-fn counterparts(run: &Run) -> impl Iterator<Item = Run> {
+fn counterparts(run: &ShownRun) -> impl Iterator<Item = ShownRun> {
     let others = KNOWN.protocols().filter(|other| are_comparable(run.scenario.protocol, *other));
-    others.map(|other| Run::of(carry(run, other).scenario))
+    others.map(|other| ShownRun::of(carry(run, other).scenario))
 }
 
-fn measure(run: &Run, id: &str) -> (Option<u64>, Extent) {
+fn measure(run: &ShownRun, id: &str) -> (Option<u64>, Extent) {
     let measure = faultline_testkit::measure(run, id);
     (measure.value, measure.extent)
 }
@@ -190,8 +191,8 @@ fn every_scenario_has_measures_that_agree_with_its_verdicts() {
 #[test]
 fn a_dead_coordinator_leaves_waits_and_windows_open_in_every_scheme() {
     let original = run("1/2pc-coordinator-dies");
-    let under = |id| Run::of(carry(&original, KNOWN.protocol(id).unwrap()).scenario);
-    let length = |run: &Run| run.scenario.until.as_micros();
+    let under = |id| ShownRun::of(carry(&original, KNOWN.protocol(id).unwrap()).scenario);
+    let length = |run: &ShownRun| run.scenario.until.as_micros();
 
     // Stock has committed at 2.5 ms.
     let saga = under("saga");

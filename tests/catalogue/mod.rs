@@ -38,10 +38,10 @@ mod table_of_events;
 mod windows;
 
 use faultline_catalogue::CATALOGUE;
+use faultline_figure::ShownRun;
 use faultline_protocol::Protocol;
 use faultline_scenario::Scenario;
 use faultline_scenario::catalogue::{Catalogue, Listed};
-use faultline_scenario::run::Run;
 use faultline_scenario::side_by_side::are_comparable;
 
 const KNOWN: Catalogue = Catalogue(CATALOGUE);
@@ -50,11 +50,11 @@ fn scenario(link: &str) -> Scenario {
     faultline_testkit::scenario(KNOWN, link)
 }
 
-fn run(link: &str) -> Run {
-    Run::of(scenario(link))
+fn run(link: &str) -> ShownRun {
+    ShownRun::of(scenario(link))
 }
 
-fn runs() -> &'static [(Listed, Run)] {
+fn runs() -> &'static [(Listed, ShownRun)] {
     faultline_testkit::runs(KNOWN)
 }
 

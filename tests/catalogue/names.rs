@@ -1,14 +1,14 @@
 //! A user's names for nodes: generated text and typed mentions follow them, and nothing else does.
 
 use crate::catalogue::{KNOWN, run, runs};
+use faultline_figure::ShownRun;
+use faultline_figure::edits::encoding::encode;
+use faultline_figure::live::Observer;
+use faultline_figure::outline::Row;
+use faultline_figure::wire::WireShownRun;
 use faultline_protocol::annotation::{Annotation, Figure};
 use faultline_protocol::card::{FieldValue, literal};
-use faultline_scenario::figure_edits::encoding::encode;
-use faultline_scenario::live::Observer;
-use faultline_scenario::outline::Row;
 use faultline_scenario::program::code_of;
-use faultline_scenario::run::Run;
-use faultline_scenario::wire::WireRun;
 use faultline_sim::trace::NodeId;
 use faultline_text::Text;
 use std::cmp::Reverse;
@@ -16,7 +16,7 @@ use std::cmp::Reverse;
 /// Of each run's scenes.
 const SCENES_MAX: usize = 60;
 
-fn edited(run: &Run, edits: impl IntoIterator<Item = Annotation>) -> Run {
+fn edited(run: &ShownRun, edits: impl IntoIterator<Item = Annotation>) -> ShownRun {
     run.with_figure_edits(encode(&Figure::from_iter(edits)).unwrap())
 }
 
@@ -24,7 +24,7 @@ fn rename(node: &'static str, name: &str) -> Annotation {
     Annotation::Rename(node.into(), literal(name))
 }
 
-fn program(name: &str, query: &str) -> Run {
+fn program(name: &str, query: &str) -> ShownRun {
     let path = format!("{}/tests/programs/corpus/tuning/{name}.py", env!("CARGO_MANIFEST_DIR"));
     let code = code_of(&std::fs::read_to_string(path).unwrap()).unwrap();
     run(&format!("1/own?{query}&code={code}"))
@@ -40,7 +40,7 @@ fn texts_of(row: &Row) -> Vec<Text> {
     texts
 }
 
-fn outline_texts(run: &Run) -> Vec<Text> {
+fn outline_texts(run: &ShownRun) -> Vec<Text> {
     let outline = run.outline();
     let mut texts: Vec<Text> = outline.rows.iter().flat_map(texts_of).collect();
     texts.extend(outline.columns.iter().map(|column| column.name.clone()));
@@ -48,7 +48,7 @@ fn outline_texts(run: &Run) -> Vec<Text> {
 }
 
 /// All but the outline's.
-fn other_texts(run: &Run) -> Vec<Text> {
+fn other_texts(run: &ShownRun) -> Vec<Text> {
     let story = run.story();
     let mut texts: Vec<Text> = story.note.iter().map(|note| note.text.clone()).collect();
     texts.extend(story.bands.iter().flat_map(|span| [span.band.label.clone(), span.band.short.clone()]));
@@ -68,7 +68,7 @@ fn other_texts(run: &Run) -> Vec<Text> {
 }
 
 /// The scenario's own texts, with their mentions expanded.
-fn authored(run: &Run) -> Vec<Text> {
+fn authored(run: &ShownRun) -> Vec<Text> {
     use Annotation::{Detail, Fold, Label, Note, Reason};
 
     let id = run.scenario.origin.map(|origin| origin.scenario_spec.id);
@@ -86,7 +86,7 @@ fn authored(run: &Run) -> Vec<Text> {
 }
 
 /// All of an outline but its words.
-fn shape(run: &Run) -> Vec<String> {
+fn shape(run: &ShownRun) -> Vec<String> {
     let outline = run.outline();
     let mut lines: Vec<String> = outline.columns.iter().map(|column| format!("{:?}", column.nodes)).collect();
     for row in &outline.rows {
@@ -99,7 +99,7 @@ fn shape(run: &Run) -> Vec<String> {
 }
 
 /// The names that are no word in any other sense: "Client 2", but not "Cache".
-fn numbered_names(run: &Run) -> Vec<Text> {
+fn numbered_names(run: &ShownRun) -> Vec<Text> {
     let mut names: Vec<Text> = run.outline().columns.iter().map(|column| column.name.clone()).collect();
     names.extend((0..run.topology.nodes.len() as u8).map(|node| run.topology.display_name(NodeId(node))));
     names.retain(|name| name.en.contains(' ') && name.en.ends_with(|letter: char| letter.is_ascii_digit()));
@@ -110,12 +110,12 @@ fn numbered_names(run: &Run) -> Vec<Text> {
 ///
 /// # Panics
 /// If the names change anything but words.
-fn stale_texts(original: &Run, id: &str) -> Vec<String> {
+fn stale_texts(original: &ShownRun, id: &str) -> Vec<String> {
     let nodes = &original.topology.nodes;
     let named = edited(original, nodes.iter().map(|node| rename(node.name, &format!("Q{}q", node.name))));
     let namesakes = edited(original, nodes.iter().map(|node| rename(node.name, "a")));
     for run in [&named, &namesakes] {
-        let words = |run: &Run| run.verdicts.iter().map(|result| result.verdict.word()).collect::<Vec<_>>();
+        let words = |run: &ShownRun| run.verdicts.iter().map(|result| result.verdict.word()).collect::<Vec<_>>();
         assert_eq!((run.digest, words(run)), (original.digest, words(original)), "{id}");
         assert_eq!(shape(run), shape(original), "{id}");
     }
@@ -200,7 +200,7 @@ fn a_mention_follows_a_name_unless_a_user_has_written_it() {
 #[test]
 fn a_reason_has_the_new_name_in_a_run_from_the_worker_too() {
     let run = edited(&run("1/redis-lock-pause"), [rename("c1", "web")]);
-    let remote = WireRun::of(&run).into_run(run.scenario.clone()).unwrap();
+    let remote = WireShownRun::of(&run).into_run(run.scenario.clone()).unwrap();
     for run in [run, remote] {
         let reason = &run.story().note.as_ref().unwrap().text;
         assert!(reason.en.starts_with("web") && reason.en.contains("Client 2"), "{reason}");

@@ -1,25 +1,25 @@
 //! Choosing the next event, in runs of the catalogue's protocols.
 
 use crate::catalogue::scenario;
+use faultline_figure::ShownRun;
 use faultline_scenario::link::Link;
 use faultline_scenario::next::{Endings, Next, PossibleEvent};
-use faultline_scenario::run::Run;
 use faultline_sim::fault::Fault;
 use faultline_sim::schedule::Scheduled;
 use faultline_sim::trace::{EventIndex, Loss, Step, StepKind};
 
 /// The run with this choice applied, replayed from its link.
-fn chosen(run: &Run, fault: &Fault) -> Run {
+fn chosen(run: &ShownRun, fault: &Fault) -> ShownRun {
     let mut scenario = run.scenario.clone();
     scenario.faults.push(fault.clone());
     let link = Link::of(scenario.clone()).to_string();
-    let direct = Run::of(scenario);
-    let opened = Run::of(crate::catalogue::scenario(&link));
+    let direct = ShownRun::of(scenario);
+    let opened = ShownRun::of(crate::catalogue::scenario(&link));
     assert_eq!(direct.digest, opened.digest, "{link}");
     opened
 }
 
-fn performs(run: &Run, step: Step, action: &Scheduled) -> bool {
+fn performs(run: &ShownRun, step: Step, action: &Scheduled) -> bool {
     let trace = &run.trace;
     match (action, step.kind) {
         (Scheduled::Arrives(name), StepKind::Deliver(index) | StepKind::Lose(index, _)) => {
@@ -47,14 +47,14 @@ const RUNS: [&str; 6] = [
 ];
 
 /// Evenly spaced events of a run; all of them if it is short.
-fn sampled_events(run: &Run) -> impl Iterator<Item = EventIndex> {
+fn sampled_events(run: &ShownRun) -> impl Iterator<Item = EventIndex> {
     (0..run.len()).step_by((run.len() as usize / 12).max(1))
 }
 
 #[test]
 fn a_choice_happens_next_and_preserves_the_prefix() {
     for link in RUNS {
-        let run = Run::of(scenario(link));
+        let run = ShownRun::of(scenario(link));
         for event in sampled_events(&run) {
             for possible in Next::after(&run, event).unwrap().possible_events {
                 let Some(fault) = possible.fault else { continue };
@@ -84,7 +84,7 @@ fn a_choice_happens_next_and_preserves_the_prefix() {
 #[test]
 fn the_first_choice_is_the_default_event() {
     for link in RUNS {
-        let run = Run::of(scenario(link));
+        let run = ShownRun::of(scenario(link));
         for event in sampled_events(&run).filter(|event| event + 1 < run.len()) {
             let next = Next::after(&run, event).unwrap();
             let first = &next.possible_events[0];
@@ -101,8 +101,8 @@ fn the_first_choice_is_the_default_event() {
 const TWO_WRITES: &str = "1/redis-lock-pause?seed=18&retry=45s&pause=c1@before:write.1:r+31807ms";
 
 /// The run, the first event after which both writes are in flight, and the choice that delivers each.
-fn two_writes() -> (Run, EventIndex, [Fault; 2]) {
-    let run = Run::of(scenario(TWO_WRITES));
+fn two_writes() -> (ShownRun, EventIndex, [Fault; 2]) {
+    let run = ShownRun::of(scenario(TWO_WRITES));
     let is_write = |possible: &PossibleEvent| matches!(&possible.fault, Some(Fault::First { action: Scheduled::Arrives(name), .. }) if name.kind == "write");
     let found = (0..run.len()).find_map(|event| {
         let next = Next::after(&run, event)?;
@@ -117,7 +117,7 @@ fn two_writes() -> (Run, EventIndex, [Fault; 2]) {
 #[test]
 fn write_order_decides_the_final_value() {
     let (run, _, [first, second]) = two_writes();
-    let last = |run: &Run| {
+    let last = |run: &ShownRun| {
         let mut writes = run.trace.steps.iter().filter_map(|step| match step.kind {
             StepKind::Deliver(index) => Some(run.trace.message(index).name).filter(|name| name.kind == "write"),
             _ => None,
@@ -140,7 +140,8 @@ fn each_outcome_matches_its_full_run() {
     assert!(slices > possible_events.len());
     for (possible, end) in possible_events.iter().zip(endings.known()) {
         let (end, _) = end.as_ref().expect("a short run");
-        let own = possible.fault.as_ref().map_or_else(|| Run::of(run.scenario.clone()), |fault| chosen(&run, fault));
+        let own =
+            possible.fault.as_ref().map_or_else(|| ShownRun::of(run.scenario.clone()), |fault| chosen(&run, fault));
         let verdict = own.verdicts.iter().find(|result| result.property.id == end.property.id).unwrap();
         assert_eq!(verdict.verdict.word(), end.verdict.word(), "{}", possible.name);
     }

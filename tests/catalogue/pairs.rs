@@ -3,22 +3,22 @@
 use super::suggestions::{Edited, applied, edited_runs};
 use crate::catalogue::run;
 use faultline_check::Verdict;
+use faultline_figure::ShownRun;
+use faultline_figure::difference::Edit;
+use faultline_figure::outline::{Ending, Row, RowKind};
 use faultline_figure::pair::Pair;
 use faultline_picture::steps::pair::PairPicture;
-use faultline_scenario::edits::Edit;
-use faultline_scenario::outline::{Ending, Row, RowKind};
-use faultline_scenario::run::Run;
 use faultline_scenario::untriggered::untriggered;
 use faultline_sim::fault::Fault;
 use faultline_sim::time::Instant;
 use faultline_sim::trace::MessageIndex;
 use faultline_text::Language;
 
-fn pair(run: &Run) -> Pair<'_> {
+fn pair(run: &ShownRun) -> Pair<'_> {
     Pair::of(run, run.outline(), run.counterpart().unwrap())
 }
 
-fn sentence(run: &Run) -> String {
+fn sentence(run: &ShownRun) -> String {
     Edit::of(run).and_then(|edit| edit.sentence()).unwrap().to_string()
 }
 
@@ -138,7 +138,7 @@ fn one_sided(pair: &Pair) -> Option<String> {
 }
 
 /// Each message's sender, kind and receiver, when it is sent, and how many such messages precede it.
-fn identities(run: &Run) -> Vec<([&'static str; 3], Instant, usize)> {
+fn identities(run: &ShownRun) -> Vec<([&'static str; 3], Instant, usize)> {
     let mut all: Vec<([&str; 3], Instant, usize)> = Vec::new();
     for message in &run.trace.messages {
         let name = [run.topology.name(message.name.from), message.name.kind, run.topology.name(message.name.to)];
@@ -149,12 +149,12 @@ fn identities(run: &Run) -> Vec<([&'static str; 3], Instant, usize)> {
     all
 }
 
-fn failures(run: &Run) -> Vec<&'static str> {
+fn failures(run: &ShownRun) -> Vec<&'static str> {
     run.verdicts.iter().filter(|it| it.fails()).map(|it| it.property.id).collect()
 }
 
 /// The IDs of the properties whose sentence heads a closing row.
-fn stated(run: &Run, row: &Row) -> Vec<&'static str> {
+fn stated(run: &ShownRun, row: &Row) -> Vec<&'static str> {
     let mut ids = Vec::new();
     for result in &run.verdicts {
         let says = &result.property.text;
@@ -169,7 +169,7 @@ fn stated(run: &Run, row: &Row) -> Vec<&'static str> {
 }
 
 /// The first event at which a fault that only the second run has does anything.
-fn first_added_fault(before: &Run, after: &Run) -> Option<u32> {
+fn first_added_fault(before: &ShownRun, after: &ShownRun) -> Option<u32> {
     let mut events = Vec::new();
     for (index, fault) in
         after.scenario.faults.iter().enumerate().filter(|(_, it)| !before.scenario.faults.contains(it))
@@ -182,7 +182,7 @@ fn first_added_fault(before: &Run, after: &Run) -> Option<u32> {
 }
 
 /// The last band of each node that has one.
-fn final_states(run: &Run) -> Vec<(&'static str, String)> {
+fn final_states(run: &ShownRun) -> Vec<(&'static str, String)> {
     let open = run.story().bands.iter().filter(|span| span.to.is_none());
     let mut states: Vec<_> = open.map(|span| (run.topology.name(span.node), span.band.label.to_string())).collect();
     states.sort();
@@ -231,7 +231,7 @@ fn broken_rules(Edited { before, after, .. }: &Edited) -> Vec<String> {
 
     let sentence = edit.sentence().map(|it| it.to_string()).unwrap_or_default();
     if sentence.contains("as before") || sentence.contains("no difference") {
-        let words = |run: &Run| {
+        let words = |run: &ShownRun| {
             run.verdicts.iter().map(|it| (it.property.id, it.verdict == Verdict::Holds)).collect::<Vec<_>>()
         };
         let mut states = [left, right].map(final_states);

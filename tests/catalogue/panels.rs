@@ -1,11 +1,11 @@
 //! The panels that are drawn together with the messages, over the whole catalogue, at desktop and phone size.
 
 use crate::catalogue::KNOWN;
+use faultline_figure::ShownRun;
 use faultline_picture::flow::{Area, Flow, FlowLayout, Layout, Orientation};
 use faultline_picture::panel::{Drawing, Painter};
 use faultline_picture::text_metrics;
 use faultline_picture::{Axis, Scale};
-use faultline_scenario::run::Run;
 use faultline_sim::show::Panel;
 use faultline_text::Language;
 use roxmltree::{Document, Node};
@@ -13,13 +13,13 @@ use roxmltree::{Document, Node};
 const DESKTOP: (Orientation, (f64, f64)) = (Orientation::Right, (1_390.0, 620.0));
 const PHONE: (Orientation, (f64, f64)) = (Orientation::Down, (366.0, 430.0));
 
-fn run(id: &str) -> Run {
-    Run::of(KNOWN.find(id).unwrap_or_else(|| panic!("no scenario {id}")).scenario())
+fn run(id: &str) -> ShownRun {
+    ShownRun::of(KNOWN.find(id).unwrap_or_else(|| panic!("no scenario {id}")).scenario())
 }
 
 /// The layout of a run, and its panel at some events.
 fn drawn(
-    run: &Run,
+    run: &ShownRun,
     (orientation, size): (Orientation, (f64, f64)),
     language: Language,
     events: impl IntoIterator<Item = u32>,
@@ -69,7 +69,7 @@ fn translated(area: Area, transform: &str) -> Area {
 }
 
 /// The panel's layout defects in a run's resting frame.
-fn defects(run: &Run) -> Vec<String> {
+fn defects(run: &ShownRun) -> Vec<String> {
     let rest = run.story().decisive;
     let is_needed =
         |panel: &Panel| matches!(panel, Panel::Queue(_) | Panel::Ring(_) | Panel::Shards(_) | Panel::Views(_));

@@ -1,15 +1,15 @@
 //! How long scenarios take to play, and how their periodic intervals are shortened.
 
 use crate::catalogue::KNOWN;
+use faultline_figure::ShownRun;
 use faultline_picture::pace::{next_rest, px_per_second, rest_ms};
 use faultline_picture::{Axis, Repeat, Scale};
-use faultline_scenario::run::Run;
 use faultline_sim::time::{Instant, Span};
 use faultline_sim::trace::EventIndex;
 use faultline_text::Language;
 
 /// How long a run plays up to its decisive event, in seconds, in the language that takes longer to read.
-fn seconds(run: &Run) -> f64 {
+fn seconds(run: &ShownRun) -> f64 {
     let axis = Axis::of(run, Scale::Folded);
     let px = |event: EventIndex| axis.px(run.trace.event(event).at);
     let decisive = run.story().decisive;
@@ -42,7 +42,7 @@ fn a_typical_scenario_plays_in_under_forty_seconds() {
 #[test]
 fn periodic_events_are_narrated_with_their_period() {
     let entry = KNOWN.find("2pc-coordinator-dies").unwrap();
-    let run = Run::of(entry.scenario());
+    let run = ShownRun::of(entry.scenario());
     let mut sentences = (0..run.len()).map(|event| run.scene(event).narration);
     assert!(sentences.any(|said| said.en.ends_with("(every 1 s)") && said.zh.ends_with("（每 1 s 一次）")));
 }

@@ -1,9 +1,9 @@
 //! Parameter ranges include the defaults of the products that they model, and the values that operators commonly set.
 
 use faultline_catalogue::CATALOGUE;
+use faultline_figure::ShownRun;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::Link;
-use faultline_scenario::run::Run;
 use faultline_scenario::settings::non_default;
 use faultline_scenario::window::long_enough;
 use faultline_sim::trace::Ending;
@@ -54,7 +54,7 @@ fn common_settings_are_accepted_and_run() {
     for (settings, source) in SETTINGS {
         let link = Link::read(&format!("1/{settings}&until=5s"), Catalogue(CATALOGUE));
         let link = link.unwrap_or_else(|bad| panic!("{source}: {}", bad.sentence()));
-        let run = Run::of(link.scenario);
+        let run = ShownRun::of(link.scenario);
         assert!(matches!(run.ending, Ending::Quiescent | Ending::Horizon), "{source}: {:?}", run.ending);
     }
 }
@@ -86,6 +86,6 @@ fn an_answer_names_its_non_default_settings() {
 #[test]
 fn a_run_is_extended_until_a_crashed_leader_is_replaced() {
     let link = Link::read("1/kafka-replication-calm?crash=broker1@12.5s", Catalogue(CATALOGUE)).expect("a link");
-    let run = Run::of(long_enough(link.scenario));
+    let run = ShownRun::of(long_enough(link.scenario));
     assert!(run.trace.messages.iter().any(|message| message.name.kind.contains("leader")), "{:?}", run.scenario);
 }

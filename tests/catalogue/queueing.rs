@@ -2,9 +2,9 @@
 
 use faultline_balancing::load_balancer::LoadBalancer;
 use faultline_components::balancing::{Algorithm, Balancer, Fleet, Provider, Request, Settings};
+use faultline_figure::ShownRun;
 use faultline_protocol::{Protocol, Value};
 use faultline_scenario::Scenario;
-use faultline_scenario::run::Run;
 use faultline_sim::random::{Distribution, draw};
 use faultline_sim::time::Span;
 use faultline_sim::trace::StepKind;
@@ -54,7 +54,7 @@ fn queue(workers: u32, every_micros: u64, service_micros: u64, seed: u64) -> Que
     }
     scenario.seed = seed;
     scenario.until = Span::seconds(3_000);
-    let run = Run::of(scenario);
+    let run = ShownRun::of(scenario);
     let mut arrived = BTreeMap::new();
     let mut answered = 0u64;
     let mut total = 0u64;

@@ -2,11 +2,11 @@
 
 use crate::catalogue::KNOWN;
 use faultline_catalogue::CATALOGUE;
+use faultline_figure::ShownRun;
 use faultline_protocol::entry::SuggestedChange;
 use faultline_protocol::{ParameterKind, Value};
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::Link;
-use faultline_scenario::run::Run;
 use faultline_sim::trace::StepKind;
 use faultline_testkit::is_blessing;
 use faultline_testkit::registry::{declarations, golden, timing};
@@ -71,7 +71,7 @@ fn every_golden_trace_has_a_scenario() {
 fn narration_mentions_no_disk_for_diskless_nodes() {
     let mut without = 0;
     for protocol in CATALOGUE {
-        let run = Run::of(Link::read(&format!("1/{}", protocol.id()), Catalogue(CATALOGUE)).unwrap().scenario);
+        let run = ShownRun::of(Link::read(&format!("1/{}", protocol.id()), Catalogue(CATALOGUE)).unwrap().scenario);
         for event in 0..run.len() {
             let step = run.trace.event(event);
             if step.kind != StepKind::Start || run.topology.nodes[step.node.index()].node.has_disk() {
@@ -106,7 +106,7 @@ fn a_setting_that_does_not_apply_changes_nothing() {
         }
         if changed != scenario {
             checked += 1;
-            if Run::of(changed.clone()).digest != run.digest {
+            if ShownRun::of(changed.clone()).digest != run.digest {
                 wrong.push(format!("{}: {}", listed.scenario_spec.id, Link::of(changed)));
             }
         }

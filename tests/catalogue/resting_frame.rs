@@ -1,13 +1,13 @@
 //! The resting frame of a failed run has its faults and its violation in one picture, and an embed is tall enough for it.
 
 use crate::catalogue::KNOWN;
+use faultline_figure::ShownRun;
 use faultline_picture::flow::marks::Shape;
 use faultline_picture::flow::recap::Recap;
 use faultline_picture::flow::{Flow, FlowLayout, Layout, Orientation};
 use faultline_picture::panel::Kind;
 use faultline_picture::{Axis, Scale};
 use faultline_scenario::link::Link;
-use faultline_scenario::run::Run;
 use faultline_sim::trace::MessageIndex;
 use faultline_text::Language;
 use std::sync::LazyLock;
@@ -35,18 +35,18 @@ const COUNTEREXAMPLES: [&str; 5] = [
     "1/kafka-replication?until=33s&crash=broker1@after:produce-reply:producer&pause=broker2@before:fetch:broker1+22s&about=two-replicas",
 ];
 
-fn fails_after_a_fault(run: &Run) -> bool {
+fn fails_after_a_fault(run: &ShownRun) -> bool {
     let story = run.story();
     story.note.is_some() && story.faults.first().is_some_and(|(event, _)| *event <= story.decisive)
 }
 
-static FAILURES: LazyLock<Vec<(&str, &Run)>> = LazyLock::new(|| {
+static FAILURES: LazyLock<Vec<(&str, &ShownRun)>> = LazyLock::new(|| {
     let runs = crate::catalogue::runs().iter().map(|(listed, run)| (listed.scenario_spec.id, run));
     runs.filter(|(_, run)| fails_after_a_fault(run)).collect()
 });
 
 struct Frame<'a> {
-    run: &'a Run,
+    run: &'a ShownRun,
     axis: Axis,
     flow: Flow,
     layout: Layout,
@@ -54,14 +54,14 @@ struct Frame<'a> {
 
 impl<'a> Frame<'a> {
     /// On the axis of playback.
-    fn playing(run: &'a Run, (orientation, width, height): Screen) -> Frame<'a> {
+    fn playing(run: &'a ShownRun, (orientation, width, height): Screen) -> Frame<'a> {
         let axis = Axis::of(run, Scale::Folded);
         let flow = Flow::of(run, &axis);
         let layout = Layout::fit(run, &axis, &flow, orientation, (width, height), 1.0);
         Frame { run, axis, flow, layout }
     }
 
-    fn resting(run: &'a Run, screen: Screen) -> Frame<'a> {
+    fn resting(run: &'a ShownRun, screen: Screen) -> Frame<'a> {
         let frame = Frame::playing(run, screen);
         let Some(axis) = frame.layout.resting_axis(run, &frame.axis) else { return frame };
         Frame { flow: Flow::of(run, &axis), axis, ..frame }
@@ -107,7 +107,7 @@ fn a_failed_scenario_shows_its_faults_and_its_violation_together() {
 #[test]
 fn a_counterexample_shows_and_names_its_faults() {
     for link in COUNTEREXAMPLES {
-        let run = Run::of(Link::read(link, KNOWN).unwrap_or_else(|bad| panic!("{}", bad.sentence())).scenario);
+        let run = ShownRun::of(Link::read(link, KNOWN).unwrap_or_else(|bad| panic!("{}", bad.sentence())).scenario);
         assert!(fails_after_a_fault(&run), "{link}");
         for screen in SCREENS {
             let frame = Frame::resting(&run, screen);

@@ -4,10 +4,10 @@
 use faultline_catalogue::CATALOGUE;
 use faultline_check::{Extent, Measure};
 use faultline_figure::Resolved;
+use faultline_figure::ShownRun;
 use faultline_scenario::Scenario;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::Link;
-use faultline_scenario::run::Run;
 use faultline_scenario::side_by_side::{carry, first_difference};
 use faultline_sim::fault::{Fault, InjectionPoint};
 use faultline_sim::name::{Anchor, MessageName};
@@ -17,11 +17,11 @@ use faultline_sim::trace::{FaultIndex, NodeId, StepKind};
 
 const EVENTS_MAX: u32 = 3_000;
 
-fn run_of(id: &str) -> Run {
-    Run::of(Catalogue(CATALOGUE).find(id).unwrap_or_else(|| panic!("no scenario {id}")).scenario())
+fn run_of(id: &str) -> ShownRun {
+    ShownRun::of(Catalogue(CATALOGUE).find(id).unwrap_or_else(|| panic!("no scenario {id}")).scenario())
 }
 
-fn cost(run: &Run, id: &str) -> Measure {
+fn cost(run: &ShownRun, id: &str) -> Measure {
     faultline_testkit::measure(run, id)
 }
 
@@ -50,7 +50,7 @@ fn polling_locks_cost_more_under_contention() {
         let link = format!("1/{lock}?clients={clients}&think=0ms&work=200ms&until=60s");
         let scenario =
             Link::read(&link, Catalogue(CATALOGUE)).unwrap_or_else(|bad| panic!("{}", bad.sentence())).scenario;
-        let run = Run::of(scenario);
+        let run = ShownRun::of(scenario);
         let accepted = run.trace.messages.iter().filter(|message| message.name.kind == "accepted").count() as u64;
         assert_eq!(accepted, clients, "{link}: every client is served");
         cost(&run, "messages").value.unwrap_or(0) / clients
@@ -85,7 +85,7 @@ fn runs_first_differ_after_the_dropped_message() {
     for message in run.trace.messages.iter().filter(|message| !message.connected) {
         let mut scenario = run.scenario.clone();
         scenario.faults.push(Fault::Drop { message: message.name });
-        let other = Run::of(scenario);
+        let other = ShownRun::of(scenario);
         let difference = first_difference(&run, &other).expect("a lost message changes the run");
         let sent = run.trace.steps[message.sent as usize].at;
         assert!(difference.at > sent, "nothing differs before the message is under way: {difference:?}");
@@ -128,11 +128,11 @@ fn timing_differences_are_distinguished_from_behavioural_ones() {
     // A dropped vote aborts under both protocols, after different timeouts.
     let mut scenario = other.scenario.clone();
     scenario.until = Span::seconds(60);
-    let difference = first_difference(&run, &Run::of(scenario)).expect("the timeouts differ");
+    let difference = first_difference(&run, &ShownRun::of(scenario)).expect("the timeouts differ");
     assert!(difference.only_in_time, "{difference:?}");
     // Without faults, 2PC decides while 3PC runs another round.
     let run = run_of("2pc-all-yes");
-    let other = Run::of(carry(&run, *protocol.expect("there is something to compare with")).scenario);
+    let other = ShownRun::of(carry(&run, *protocol.expect("there is something to compare with")).scenario);
     let difference = first_difference(&run, &other).expect("the third phase differs");
     assert!(!difference.only_in_time, "{difference:?}");
 }
@@ -148,7 +148,7 @@ fn a_fault_after_a_step_maps_to_the_next_microsecond() {
     ] {
         let mut scenario = run.scenario.clone();
         scenario.faults.push(Fault::Crash { node: vote.name.to, injection_point });
-        let run = Run::of(scenario);
+        let run = ShownRun::of(scenario);
         let carried = carry(&run, run.scenario.protocol);
         assert_eq!(carried.scenario.faults[0].injection_point(), Some(InjectionPoint::At(carried_to)));
     }
@@ -163,7 +163,7 @@ fn an_untriggered_fault_is_left_behind() {
     let mut scenario: Scenario = run.scenario.clone();
     let injection_point = InjectionPoint::After(Anchor::Sends(never));
     scenario.faults.push(Fault::Crash { node, injection_point });
-    let run = Run::of(scenario);
+    let run = ShownRun::of(scenario);
     assert!(!run.trace.steps.iter().any(|step| matches!(step.kind, StepKind::Inject(_))));
     let carried = carry(&run, run.scenario.protocol);
     assert_eq!((carried.scenario.faults.len(), carried.left_behind.len()), (0, 1));
@@ -171,7 +171,7 @@ fn an_untriggered_fault_is_left_behind() {
 
 fn omissions(link: &str) -> [Vec<String>; 2] {
     let link = Link::read(link, Catalogue(CATALOGUE)).unwrap_or_else(|bad| panic!("{}", bad.sentence()));
-    let run = Run::of(link.scenario.clone());
+    let run = ShownRun::of(link.scenario.clone());
     let figure = Resolved::of(&link, &run);
     figure.pair().expect("a pair").sides.map(|side| side.omitted.iter().map(|note| note.en.to_string()).collect())
 }
@@ -211,9 +211,9 @@ mod release {
                 .filter(|protocol| crate::catalogue::are_paired(from.protocol, **protocol) || protocol.id() == rotating)
             {
                 let carried = carry(run, *protocol);
-                let other = Run::of(carried.scenario.clone());
+                let other = ShownRun::of(carried.scenario.clone());
                 let id = from.scenario_spec.id;
-                let position = |run: &Run, node: NodeId| run.topology.nodes[node.index()].position;
+                let position = |run: &ShownRun, node: NodeId| run.topology.nodes[node.index()].position;
                 for (fault, origin) in carried.scenario.faults.iter().zip(&carried.origins) {
                     let original = &run.scenario.faults[usize::from(*origin)];
                     if let (Some(there), Some(here)) = (fault.node(), original.node()) {

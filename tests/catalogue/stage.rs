@@ -2,11 +2,11 @@
 
 use super::live::{SIZES, frame, sandboxes};
 use crate::catalogue::{KNOWN, run};
+use faultline_figure::ShownRun;
+use faultline_figure::live::{Grade, Observer, Outcome};
+use faultline_figure::outline::RowKind;
+use faultline_figure::ownership::Colour;
 use faultline_picture::live::{Key, Sprite, Stage};
-use faultline_scenario::live::{Grade, Observer, Outcome};
-use faultline_scenario::outline::RowKind;
-use faultline_scenario::ownership::Colour;
-use faultline_scenario::run::Run;
 use faultline_sim::time::Span;
 use faultline_testkit::Player;
 use faultline_text::Language;
@@ -49,7 +49,7 @@ impl Ending {
     }
 }
 
-fn node<'s>(sprites: &'s [Sprite], run: &Run, name: &str) -> &'s Sprite {
+fn node<'s>(sprites: &'s [Sprite], run: &ShownRun, name: &str) -> &'s Sprite {
     sprites.iter().find(|sprite| sprite.key == Key::Node(run.topology.named(name).unwrap())).unwrap()
 }
 
@@ -120,7 +120,7 @@ class Worker(Node):
 redis = Redis()
 workers = many(Worker, 2)
 ";
-    let run = Run::of(faultline_scenario::Scenario::of(faultline_scenario::program::compile(source).unwrap()));
+    let run = ShownRun::of(faultline_scenario::Scenario::of(faultline_scenario::program::compile(source).unwrap()));
     let sprites = frame(&run, &mut Stage::of(&run, SIZES[2], Language::English), run.trace.end());
 
     let nodes: Vec<&Sprite> = sprites.iter().filter(|sprite| matches!(sprite.key, Key::Node(_))).collect();

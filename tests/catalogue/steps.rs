@@ -3,6 +3,8 @@
 use crate::catalogue::{KNOWN, run, runs};
 use faultline_chapters::CHAPTERS;
 use faultline_export::{Export, Form};
+use faultline_figure::ShownRun;
+use faultline_figure::outline::{Arrow, Leg, Outline, Row, RowKind};
 use faultline_picture::flow::Area;
 use faultline_picture::steps::stage::suited_to;
 use faultline_picture::steps::{Steps, Strip};
@@ -10,8 +12,6 @@ use faultline_protocol::annotation::{Annotation, Figure, Name, Names};
 use faultline_protocol::card::BandKind;
 use faultline_scenario::catalogue::Listed;
 use faultline_scenario::link::{Link, Picture};
-use faultline_scenario::outline::{Arrow, Leg, Outline, Row, RowKind};
-use faultline_scenario::run::Run;
 use faultline_sim::fault::Fault;
 use faultline_sim::trace::{EventIndex, MessageIndex, NodeId, StepIndex, StepKind};
 use faultline_text::{Language, Text};
@@ -22,11 +22,11 @@ fn sentences(outline: &Outline) -> Vec<String> {
 }
 
 /// A run whose rows the rules choose, as they do if it has no origin.
-fn plain(link: &str) -> Run {
+fn plain(link: &str) -> ShownRun {
     drawn(link, [])
 }
 
-fn drawn(link: &str, annotations: impl IntoIterator<Item = Annotation>) -> Run {
+fn drawn(link: &str, annotations: impl IntoIterator<Item = Annotation>) -> ShownRun {
     run(link).with_figure(&annotations.into_iter().collect())
 }
 
@@ -34,15 +34,15 @@ fn names(names: &[&str]) -> Names {
     names.iter().map(|name| Name::from((*name).to_owned())).collect()
 }
 
-fn plain_runs() -> &'static [(Listed, Run)] {
-    static RUNS: OnceLock<Vec<(Listed, Run)>> = OnceLock::new();
+fn plain_runs() -> &'static [(Listed, ShownRun)] {
+    static RUNS: OnceLock<Vec<(Listed, ShownRun)>> = OnceLock::new();
     RUNS.get_or_init(|| {
-        KNOWN.scenarios().map(|it| (it, Run::of(it.scenario()).with_figure(&Figure::default()))).collect()
+        KNOWN.scenarios().map(|it| (it, ShownRun::of(it.scenario()).with_figure(&Figure::default()))).collect()
     })
 }
 
 /// Every scenario with its annotations, and without.
-fn both_ways() -> impl Iterator<Item = &'static (Listed, Run)> {
+fn both_ways() -> impl Iterator<Item = &'static (Listed, ShownRun)> {
     runs().iter().chain(plain_runs())
 }
 
@@ -126,7 +126,7 @@ fn opening_every_fold_shows_every_message() {
     }
 }
 
-fn assert_unfolds(run: &Run) {
+fn assert_unfolds(run: &ShownRun) {
     let mut outline = run.outline().clone();
     for _ in 0..run.trace.messages.len() {
         let Some(fold) = outline.rows.iter().find_map(|row| row.fold.clone()) else { break };
@@ -143,7 +143,7 @@ fn assert_unfolds(run: &Run) {
 
 fn export(text: &str, form: Form) -> String {
     let link = Link::read(text, KNOWN).unwrap();
-    Export::of(&Run::of(link.scenario.clone()), &link).unwrap().write(form).unwrap()
+    Export::of_shown(&ShownRun::of(link.scenario.clone()), &link).unwrap().write(form).unwrap()
 }
 
 #[test]
@@ -160,7 +160,7 @@ fn exports_have_the_steps_only_if_the_link_says_so() {
 }
 
 /// What the requests of a row do at each node: the event, and whether it is a send, which follows that event's delivery.
-fn moments(run: &Run, arrow: &Arrow) -> Vec<(NodeId, (EventIndex, bool))> {
+fn moments(run: &ShownRun, arrow: &Arrow) -> Vec<(NodeId, (EventIndex, bool))> {
     let trace = &run.trace;
     let mut all = Vec::new();
     for message in arrow.messages.iter().map(|index| trace.message(*index)) {
@@ -202,7 +202,7 @@ fn every_column_reads_in_its_true_order() {
     }
 }
 
-fn is_omitted(listed: &Listed, run: &Run, step: StepIndex) -> bool {
+fn is_omitted(listed: &Listed, run: &ShownRun, step: StepIndex) -> bool {
     let is_its_name = |name: &Name| run.find_event(name, 0) == Some(run.trace.event_of(step));
     let written = listed.protocol.annotations().iter().filter(|(id, _)| *id == listed.scenario_spec.id);
     let mut annotations = written.flat_map(|(_, figure)| figure.annotations());
@@ -283,7 +283,7 @@ fn a_broadcast_has_an_arrow_for_each_kind_of_response() {
 }
 
 /// A tag is a band, or a field that a restart resets.
-fn can_have_tag(run: &Run, prefix: &str) -> bool {
+fn can_have_tag(run: &ShownRun, prefix: &str) -> bool {
     let starts = (0..run.len()).filter(|event| run.trace.event(*event).kind == StepKind::Start);
     let mut fields = starts.flat_map(|event| run.scene(event).cards).flat_map(|card| card.fields);
     run.story().bands.iter().any(|span| span.band.label.en.starts_with(prefix))

@@ -1,16 +1,17 @@
 //! The state that the page shows beside the steps agrees with them.
 
 use crate::catalogue::run;
+use faultline_figure::ShownRun;
 use faultline_picture::panel::{Painter, Subject};
 use faultline_protocol::card::BandKind;
-use faultline_scenario::run::{Run, Scene};
+use faultline_scenario::run::Scene;
 use faultline_text::Language;
 
-fn opening_scene(run: &Run) -> Scene {
+fn opening_scene(run: &ShownRun) -> Scene {
     run.scene(run.outline().resting_event(run))
 }
 
-fn description(run: &Run, scene: &Scene) -> String {
+fn description(run: &ShownRun, scene: &Scene) -> String {
     Subject::alone(run, 540.0).draw(&mut Painter::default(), run, Language::English, scene).0.description
 }
 

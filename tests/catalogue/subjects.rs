@@ -2,8 +2,8 @@
 
 use crate::catalogue::KNOWN;
 use faultline_catalogue::COMPARISONS;
+use faultline_figure::ShownRun;
 use faultline_index::subjects::{SCENARIO_COUNT, numbered, subject_of};
-use faultline_scenario::run::Run;
 
 #[test]
 fn every_scenario_and_comparison_of_a_subject_exists() {
@@ -153,7 +153,7 @@ fn the_first_scenario_of_a_subject_shows_what_its_question_asks() {
             "“{question}”: nothing in {} says {fragment}",
             listed.scenario_spec.id
         );
-        let run = Run::of(listed.scenario());
+        let run = ShownRun::of(listed.scenario());
         let checked = run.verdicts.iter().find(|checked| checked.property.id == *property);
         assert_eq!(checked.map(|checked| checked.verdict.word()), Some(*verdict), "“{question}”: {property}");
     }

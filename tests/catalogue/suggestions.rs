@@ -2,11 +2,11 @@
 
 use crate::catalogue::runs;
 use faultline_content::document::{self, Document};
+use faultline_figure::ShownRun;
+use faultline_figure::difference::Edit;
 use faultline_protocol::card::BandKind;
 use faultline_protocol::entry::{SuggestedChange, Suggestion};
 use faultline_scenario::catalogue::Listed;
-use faultline_scenario::edits::Edit;
-use faultline_scenario::run::Run;
 use faultline_scenario::untriggered::untriggered;
 use faultline_sim::fault::Fault;
 use faultline_state::breaking::offers::{read, suggested_at};
@@ -20,8 +20,8 @@ use std::{fmt, fs};
 pub struct Edited {
     pub listed: &'static Listed,
     pub suggestion: &'static Suggestion,
-    pub before: &'static Run,
-    pub after: Run,
+    pub before: &'static ShownRun,
+    pub after: ShownRun,
 }
 
 impl fmt::Display for Edited {
@@ -30,18 +30,18 @@ impl fmt::Display for Edited {
     }
 }
 
-fn apply(run: &Run, suggestion: &Suggestion) -> Run {
+fn apply(run: &ShownRun, suggestion: &Suggestion) -> ShownRun {
     let place = || format!("{}, “{}”", run.scenario.origin.unwrap().scenario_spec.id, suggestion.name);
     let change = read(run, suggested_at(run, run.story().decisive), suggestion);
     let edited = edit(run, &change.unwrap_or_else(|| panic!("{} changes nothing", place())));
-    Run::of(edited.unwrap_or_else(|why| panic!("{}: {why}", place())).scenario)
+    ShownRun::of(edited.unwrap_or_else(|why| panic!("{}: {why}", place())).scenario)
 }
 
-pub fn fails_question(run: &Run) -> bool {
+pub fn fails_question(run: &ShownRun) -> bool {
     run.asked().is_some_and(fails)
 }
 
-pub fn applied(id: &str, name: &str) -> Run {
+pub fn applied(id: &str, name: &str) -> ShownRun {
     let run = crate::catalogue::run(&format!("1/{id}"));
     let suggestions = run.scenario.origin.unwrap().scenario_spec.suggestions;
     apply(&run, suggestions.iter().find(|suggestion| suggestion.name.en == name).unwrap())
@@ -89,7 +89,7 @@ fn named_role(suggestion: &Suggestion) -> Option<BandKind> {
 }
 
 /// Whether the picture shows a fault's node, or one on the first side of a partition, in this role just before it.
-fn has_role(run: &Run, role: BandKind, fault: usize) -> bool {
+fn has_role(run: &ShownRun, role: BandKind, fault: usize) -> bool {
     let nodes = match &run.scenario.faults[fault] {
         Fault::Partition { groups, .. } => groups[0].clone(),
         other => other.node().into_iter().collect(),
@@ -222,7 +222,7 @@ mod release {
     }
 
     /// Why a change should not have been offered.
-    fn flaw(before: &Run, change: &ScenarioEdit) -> Option<&'static str> {
+    fn flaw(before: &ShownRun, change: &ScenarioEdit) -> Option<&'static str> {
         let Ok(edited) = edit(before, change) else { return Some("is refused") };
         let after = partial_run::begin(edited.scenario);
         let injects = matches!(change, ScenarioEdit::Add(_) | ScenarioEdit::Faults(_));

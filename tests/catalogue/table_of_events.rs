@@ -2,12 +2,12 @@
 //! drop nor reorder events.
 
 use faultline_catalogue::CATALOGUE;
+use faultline_figure::ShownRun;
+use faultline_figure::edits::encoding::encode;
 use faultline_picture::table::{Cause, Causes, Filter, Sort, Table};
 use faultline_protocol::annotation::{Annotation, Figure};
 use faultline_protocol::card::literal;
 use faultline_scenario::catalogue::Catalogue;
-use faultline_scenario::figure_edits::encoding::encode;
-use faultline_scenario::run::Run;
 use faultline_sim::trace::{EventIndex, NodeId};
 use faultline_text::Language;
 
@@ -16,7 +16,7 @@ const EVENTS_MAX: EventIndex = 3_000;
 const LANGUAGES: [Language; 2] = [Language::English, Language::SimplifiedChinese];
 
 /// Every scenario's run, with its id.
-fn runs() -> impl Iterator<Item = (&'static str, &'static Run)> {
+fn runs() -> impl Iterator<Item = (&'static str, &'static ShownRun)> {
     let all = crate::catalogue::runs().iter().map(|(listed, run)| (listed.scenario_spec.id, run));
     all.filter(|(_, run)| run.len() <= EVENTS_MAX)
 }
@@ -87,7 +87,7 @@ fn node_and_kind_filters_partition_the_events_in_order() {
 #[test]
 fn a_text_filter_finds_its_row_and_can_run_in_slices() {
     let listed = Catalogue(CATALOGUE).scenarios().next().expect("the catalogue has a scenario");
-    let run = Run::of(listed.scenario());
+    let run = ShownRun::of(listed.scenario());
     for language in LANGUAGES {
         let table = Table::of(&run, language);
         for event in (0..run.len()).step_by(7) {

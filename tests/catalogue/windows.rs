@@ -6,13 +6,14 @@ use super::suggestions::{edited_runs, fails_question};
 use crate::catalogue::KNOWN;
 use faultline_catalogue::COMPARISONS;
 use faultline_check::Verdict;
+use faultline_figure::ShownRun;
 use faultline_protocol::comparison::{Column, Trial};
 use faultline_protocol::entry::SuggestedChange;
 use faultline_scenario::Scenario;
 use faultline_scenario::catalogue::Listed;
 use faultline_scenario::link::Link;
 use faultline_scenario::notation::Notation;
-use faultline_scenario::run::{PropertyVerdict, Run};
+use faultline_scenario::run::PropertyVerdict;
 use faultline_scenario::side_by_side::carry;
 use faultline_scenario::window::{left_open, told};
 use faultline_sim::driver::Limits;
@@ -31,13 +32,13 @@ const EVENTS_MAX: u32 = 3_000;
 const EVENTS_MORE: u32 = 3_000;
 
 /// The verdicts that change when the run is extended far beyond its window.
-fn changed_verdicts(shown: &Run) -> Vec<String> {
+fn changed_verdicts(shown: &ShownRun) -> Vec<String> {
     if shown.ending == Ending::Quiescent {
         return Vec::new();
     }
     assert!(told(shown).is_some_and(|note| note.en.contains("Simulated for")), "a truncated run has no note");
     let extended = Scenario { until: Span::micros(TIME_MAX_MICROS), ..shown.scenario.clone() };
-    let extended = Run::within(extended, Limits { events_max: shown.len() + EVENTS_MORE, ..Limits::default() });
+    let extended = ShownRun::within(extended, Limits { events_max: shown.len() + EVENTS_MORE, ..Limits::default() });
     // `not-yet` turning into `violated` only confirms the failure.
     let word = |word: &'static str| if word == "violated" { "not-yet" } else { word };
     let pairs = shown.verdicts.iter().zip(&extended.verdicts);
@@ -50,7 +51,7 @@ fn changed_verdicts(shown: &Run) -> Vec<String> {
 }
 
 /// A run's faults by the names of their nodes. A partition's sides are left out: they grow and shrink with the cluster.
-fn named_faults(run: &Run) -> Vec<String> {
+fn named_faults(run: &ShownRun) -> Vec<String> {
     let notation = Notation::new(run.scenario.protocol, &run.topology);
     let name = |fault: &Fault| match fault {
         Fault::Partition { one_way, at, lasting, .. } => format!("partition {one_way} {at} {lasting:?}"),
@@ -60,19 +61,19 @@ fn named_faults(run: &Run) -> Vec<String> {
 }
 
 /// Whether a run has a partition that puts every node on a side.
-fn splits_all_nodes(run: &Run) -> bool {
+fn splits_all_nodes(run: &ShownRun) -> bool {
     let nodes = (0..run.topology.nodes.len() as u8).map(NodeId);
     let splits = |groups: &[Vec<NodeId>]| nodes.clone().all(|node| groups.concat().contains(&node));
     run.scenario.faults.iter().any(|fault| matches!(fault, Fault::Partition { groups, .. } if splits(groups)))
 }
 
-fn failures(run: &Run) -> usize {
+fn failures(run: &ShownRun) -> usize {
     let fails = |result: &&PropertyVerdict| matches!(result.verdict, Verdict::Violated { .. } | Verdict::NotYet { .. });
     run.verdicts.iter().filter(fails).count()
 }
 
 /// The rules that a suggestion breaks, given the runs before and after it.
-fn broken_rules(listed: &Listed, change: &SuggestedChange, before: &Run, after: &Run) -> Vec<String> {
+fn broken_rules(listed: &Listed, change: &SuggestedChange, before: &ShownRun, after: &ShownRun) -> Vec<String> {
     let mut broken = if before.len() <= EVENTS_MAX { changed_verdicts(after) } else { Vec::new() };
     let mut require = |holds: bool, rule: &str| broken.extend((!holds).then(|| rule.to_owned()));
     let old = named_faults(before);
@@ -116,7 +117,7 @@ fn broken_rules(listed: &Listed, change: &SuggestedChange, before: &Run, after: 
     broken
 }
 
-fn short_runs() -> impl Iterator<Item = &'static (Listed, Run)> {
+fn short_runs() -> impl Iterator<Item = &'static (Listed, ShownRun)> {
     crate::catalogue::runs().iter().filter(|(_, run)| run.len() <= EVENTS_MAX)
 }
 
@@ -170,7 +171,7 @@ mod release {
         for (listed, run, other) in pairs {
             tried += 1;
             let scenario = carry(run, other).scenario;
-            let changed = changed_verdicts(&Run::of(scenario.clone()));
+            let changed = changed_verdicts(&ShownRun::of(scenario.clone()));
             if !changed.is_empty() {
                 wrong.push(format!("{} from {}: {}", Link::of(scenario), listed.scenario_spec.id, changed.join("; ")));
             }
@@ -194,7 +195,7 @@ mod release {
                 let link = strategy.under(load);
                 let scenario = Link::read(&link, KNOWN).unwrap_or_else(|bad| panic!("{}", bad.sentence())).scenario;
                 tried += 1;
-                let changed = changed_verdicts(&Run::of(scenario));
+                let changed = changed_verdicts(&ShownRun::of(scenario));
                 if !changed.is_empty() {
                     wrong.push(format!("{link}: {}", changed.join("; ")));
                 }

@@ -3,10 +3,10 @@
 use crate::command::streams;
 use faultline_catalogue::CATALOGUE;
 use faultline_cli::{BAD_INPUT, FINE};
+use faultline_figure::ShownRun;
 use faultline_figure::edits::text;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::Link;
-use faultline_scenario::run::Run;
 use faultline_text::Language;
 use std::fs;
 
@@ -30,8 +30,8 @@ fn export(path: &str) -> (i32, String, String) {
     streams(&["export", RUN, "--figure", path, "--as", "mermaid"])
 }
 
-fn run_of(link: &str) -> Run {
-    Run::of(Link::read(link.trim(), Catalogue(CATALOGUE)).unwrap().scenario)
+fn run_of(link: &str) -> ShownRun {
+    ShownRun::of(Link::read(link.trim(), Catalogue(CATALOGUE)).unwrap().scenario)
 }
 
 #[test]

@@ -5,15 +5,15 @@ use faultline_cli::FINE;
 use faultline_export::animated_gif::GifLayout;
 use faultline_export::{Export, Form, card, carrier};
 use faultline_figure::Resolved;
+use faultline_figure::ShownRun;
+use faultline_figure::edits::encoding::encode;
 use faultline_figure::edits::{FigureEdit, changed, written};
+use faultline_figure::outline::{Column, Row, RowKind};
 use faultline_figure::talk::{Scene, Talk};
 use faultline_picture::layout::{EDITED, Frame, Layout, Role, Slide};
 use faultline_protocol::annotation::Annotation;
 use faultline_protocol::card::literal;
-use faultline_scenario::figure_edits::encoding::encode;
 use faultline_scenario::link::{Link, Picture};
-use faultline_scenario::outline::{Column, Row, RowKind};
-use faultline_scenario::run::Run;
 use faultline_sim::trace::NodeId;
 use faultline_state::address::{self, CATALOGUE};
 use faultline_state::{Browser, State, Theme, resolved};
@@ -109,7 +109,7 @@ fn read(link: &str) -> Link {
 fn edited(link: &str, edits: &[Annotation]) -> String {
     let changes: Vec<FigureEdit> = edits.iter().cloned().map(FigureEdit::Set).collect();
     let mut link = read(link);
-    link.scenario.values.set_figure_edits(encode(&changed(None, &changes)).unwrap());
+    link.scenario.figure_edits = encode(&changed(None, &changes)).unwrap();
     link.to_string()
 }
 
@@ -256,8 +256,8 @@ fn every_outlet_says_that_a_fault_was_left_out_of_one_side() {
 
     // A PNG is the first of these, rendered.
     let link = read(address);
-    let run = Run::of(link.scenario.clone());
-    let export = Export::of(&run, &link).unwrap();
+    let run = ShownRun::of(link.scenario.clone());
+    let export = Export::of_shown(&run, &link).unwrap();
     for form in [Form::Picture, Form::Small, Form::Animation] {
         outlets.push((form.word(), visible(&export.write(form).unwrap())));
     }
@@ -328,10 +328,10 @@ fn assert_pages(case: &Case, shown: &Shown, link: &Link) {
 /// The outlets that are files. The page's worker and the command line both write them with `Export`.
 fn assert_files(case: &Case, shown: &Shown, link: &Link) {
     let kind = case.kind;
-    let run = Run::of(link.scenario.clone());
+    let run = ShownRun::of(link.scenario.clone());
     assert_eq!(Shown::of(&Resolved::exported(link, &run)), *shown, "{kind}: export");
 
-    let export = Export::of(&run, link).unwrap();
+    let export = Export::of_shown(&run, link).unwrap();
     let mut images = vec![("gif", GifLayout::of(&export).unwrap().sprite_sheet().to_owned())];
     for form in [Form::Picture, Form::Small, Form::Animation] {
         let image = export.write(form).unwrap();
@@ -425,7 +425,7 @@ fn long_names_share_one_line_of_headings_at_any_width() {
 #[test]
 fn a_hidden_row_takes_its_bar_with_it() {
     let bars = |link: &str| -> Vec<_> {
-        let run = Run::of(read(link).scenario);
+        let run = ShownRun::of(read(link).scenario);
         run.outline().rows.iter().filter_map(|row| row.lifelines[0].band).collect()
     };
     let mut expected = bars(PAUSE);
@@ -441,12 +441,12 @@ fn a_hidden_row_takes_its_bar_with_it() {
 #[test]
 fn a_caption_is_listed_for_review_once_the_verdict_has_changed() {
     let caption = Annotation::Caption(literal("We lost a write."));
-    let edits = encode(&changed(None, &written(caption, &Run::of(read(PAUSE).scenario)))).unwrap();
+    let edits = encode(&changed(None, &written(caption, &ShownRun::of(read(PAUSE).scenario)))).unwrap();
     for (link, is_listed) in
         [(PAUSE.to_owned(), false), (format!("{PAUSE}?seed=2"), false), (format!("{PAUSE}?fencing=on"), true)]
     {
         let mut link = read(&link);
-        link.scenario.values.set_figure_edits(edits.clone());
+        link.scenario.figure_edits = edits.clone();
         let (_, _, warnings) = streams(&["export", &link.to_string(), "--as", "svg"]);
         assert_eq!(warnings.contains("the verdict has changed"), is_listed, "{link}: {warnings}");
     }

@@ -4,15 +4,15 @@ use crate::engine::runs::{CATALOGUE as KNOWN, scenario};
 use crate::lease::Lease;
 use crate::wild::{LIMITS, any_picks, any_scenario, cases, with_faults};
 use faultline_catalogue::CATALOGUE;
+use faultline_figure::ShownRun;
+use faultline_figure::wire::WireShownRun;
 use faultline_picture::axis::{Axis, Scale};
 use faultline_picture::flow::Flow;
 use faultline_picture::flow::marks::{Shape, Target};
 use faultline_picture::table::{Filter, Table};
 use faultline_picture::thumbnail::Thumbnail;
 use faultline_scenario::link::Link;
-use faultline_scenario::run::Run;
 use faultline_scenario::side_by_side::{carry, first_difference};
-use faultline_scenario::wire::WireRun;
 use faultline_sim::fault::Fault;
 use faultline_sim::show::{Holder, LockState, Panel};
 use faultline_sim::topology::Position;
@@ -20,21 +20,21 @@ use faultline_text::Language;
 use proptest::prelude::*;
 use std::collections::BTreeSet;
 
-fn runs() -> impl Iterator<Item = Run> {
-    KNOWN.scenarios().map(|listed| Run::of(listed.scenario()))
+fn runs() -> impl Iterator<Item = ShownRun> {
+    KNOWN.scenarios().map(|listed| ShownRun::of(listed.scenario()))
 }
 
 #[test]
 fn links_round_trip() {
     for listed in KNOWN.scenarios() {
         let link = Link::of_scenario(listed);
-        let run = Run::of(listed.scenario());
+        let run = ShownRun::of(listed.scenario());
         for link in [Link::of(listed.scenario()), link.clone(), link.sharing(&run, Some(run.trace.end().into()))] {
             let text = link.fragment();
             let read = Link::read(&text, KNOWN).unwrap_or_else(|bad| panic!("{text}: {}", bad.sentence()));
             assert_eq!(read.scenario, listed.scenario(), "{text}");
             assert_eq!(read.fragment(), text);
-            assert_eq!(Run::of(read.scenario).digest, run.digest);
+            assert_eq!(ShownRun::of(read.scenario).digest, run.digest);
         }
     }
 }
@@ -43,7 +43,7 @@ fn links_round_trip() {
 fn the_queue_panel_shows_the_remaining_lease() {
     let lease = 30_000;
     let mut left = Vec::new();
-    for scene in Run::of(scenario(&Lease, &[("lease", "30ms")], &[])).scenes() {
+    for scene in ShownRun::of(scenario(&Lease, &[("lease", "30ms")], &[])).scenes() {
         let [Panel::Queue(queue)] = &scene.panels[..] else { continue };
         if let LockState::Held(Holder { lease: Some(lease), .. }) = &queue.lock {
             left.push(lease.ends.since(scene.at).as_micros());
@@ -83,11 +83,11 @@ fn diagrams_show_every_message_and_event() {
 #[test]
 fn runs_survive_worker_transfer() {
     for run in runs() {
-        let back = WireRun::of(&run).into_run(run.scenario.clone()).expect("it fits its protocol");
+        let back = WireShownRun::of(&run).into_run(run.scenario.clone()).expect("it fits its protocol");
         assert_eq!(back.digest, run.digest);
         assert_eq!(back.trace.steps, run.trace.steps);
         assert_eq!(back.trace.stretches, run.trace.stretches);
-        let names = |run: &Run| run.trace.messages.iter().map(|message| message.name).collect::<Vec<_>>();
+        let names = |run: &ShownRun| run.trace.messages.iter().map(|message| message.name).collect::<Vec<_>>();
         assert_eq!(names(&back), names(&run));
     }
 }
@@ -100,7 +100,7 @@ fn runs_can_be_compared_and_carried_to_other_protocols() {
         assert!(again.parameters_left.is_empty());
         for protocol in CATALOGUE {
             let carried = carry(&run, *protocol);
-            let other = Run::of(carried.scenario.clone());
+            let other = ShownRun::of(carried.scenario.clone());
             let left = carried.left_behind_by(&other);
             // Every fault is either carried over or reported as omitted.
             assert!(carried.origins.len() + left.len() >= run.scenario.faults.len());
@@ -111,7 +111,7 @@ fn runs_can_be_compared_and_carried_to_other_protocols() {
 
 #[test]
 fn faults_carry_over_by_node_position() {
-    let run = Run::of(scenario(&Lease, &[], &["crash=s@3ms", "pause=c2@4ms+5ms"]));
+    let run = ShownRun::of(scenario(&Lease, &[], &["crash=s@3ms", "pause=c2@4ms+5ms"]));
     for protocol in CATALOGUE {
         let carried = carry(&run, *protocol);
         let topology = carried.scenario.protocol.topology(&carried.scenario.values);
@@ -139,7 +139,7 @@ proptest! {
         let read = Link::read(&text, KNOWN);
         let read = read.map_err(|bad| TestCaseError::fail(format!("{text}: {}", bad.sentence())))?;
         prop_assert_eq!(&read.scenario, &scenario);
-        let run = Run::within(scenario, LIMITS);
+        let run = ShownRun::within(scenario, LIMITS);
         let axis = Axis::of(&run, Scale::Folded);
         let flow = Flow::of(&run, &axis);
         prop_assert!(flow.marks(&run, &axis, 0.0, axis.length()).iter().all(|mark| mark.from <= mark.to));

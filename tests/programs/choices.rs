@@ -154,7 +154,7 @@ fn no_text_equals_a_unique_value_and_its_rank_is_never_shown() {
     assert_eq!(headline(&verdicts_of(&source, "", STEPS)), Verdict::Verified);
 
     let verdicts = verdicts_of(&case("id-order.py"), "compared=where", STEPS);
-    let run = Run::of(
+    let run = ShownRun::of(
         Link::read(&verdicts.rows[0].counterexample.as_ref().expect("one").link, KNOWN).expect("a link").scenario,
     );
     let shown = format!("{:?}", run.outline().rows);

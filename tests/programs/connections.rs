@@ -117,7 +117,7 @@ fn a_link_that_names_earlier_rules_opens_in_the_current_ones() {
         let link = link_of(&source, &format!("{retired}&partition=worker1/db@1s+9min&until=11min&model=1"));
         assert!(link.warning().is_some_and(|it| it.en.contains("made with version 1")), "{retired}");
         assert!(!link.to_string().contains("connection"), "{link}");
-        assert_eq!(violated(&Run::of(link.scenario)), ["one-leader"]);
+        assert_eq!(violated(&ShownRun::of(link.scenario)), ["one-leader"]);
     }
 }
 

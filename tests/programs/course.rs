@@ -27,7 +27,7 @@ fn a_starter_fails_on_its_own_line_and_the_solution_passes() {
     let (code, out) = cli(&["grade", "charge-once", &folder.write("starter.py", starter)]);
     assert!(code == VIOLATED && out.contains(&format!("{line} | bank.charge(unique(), amount)")), "{out}");
     let link = Link::read(out.lines().last().unwrap().trim(), KNOWN).expect("a link");
-    assert_eq!(violated(&Run::of(link.scenario)), ["charged-once"]);
+    assert_eq!(violated(&ShownRun::of(link.scenario)), ["charged-once"]);
 
     let (code, out) = cli(&["grade", "charge-once", &folder.write("solution.py", part("solution")), "--verbose"]);
     assert!(code == FINE && out.contains("workload 1: verified") && out.contains("takes 4 messages and 4 ms"), "{out}");

@@ -24,8 +24,8 @@ fn searched(source: &str, query: &str) -> String {
 }
 
 fn sql(link: &Link) -> Result<String, String> {
-    let run = Run::of(link.scenario.clone());
-    Export::of(&run, link).and_then(|export| export.write(Form::Sql)).map_err(|why| why.en.into_owned())
+    let run = ShownRun::of(link.scenario.clone());
+    Export::of_shown(&run, link).and_then(|export| export.write(Form::Sql)).map_err(|why| why.en.into_owned())
 }
 
 #[test]

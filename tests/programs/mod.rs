@@ -48,11 +48,11 @@ mod warnings;
 mod witnesses;
 
 use faultline_catalogue::CATALOGUE;
+use faultline_figure::ShownRun;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::Link;
 use faultline_scenario::program;
 use faultline_scenario::program::EXAMPLES;
-use faultline_scenario::run::Run;
 use faultline_search::default_search::DefaultSearchReport;
 use faultline_search::default_search::{Options, Request, Search};
 use faultline_search::{Search as _, Verdict, Verdicts};
@@ -75,12 +75,12 @@ fn link_of(source: &str, query: &str) -> Link {
     Link::read(&format!("1/own?{query}&code={code}"), KNOWN).unwrap_or_else(|error| panic!("{}", error.sentence()))
 }
 
-fn run_of(source: &str, query: &str) -> Run {
-    Run::of(link_of(source, query).scenario)
+fn run_of(source: &str, query: &str) -> ShownRun {
+    ShownRun::of(link_of(source, query).scenario)
 }
 
 /// The IDs of the violated properties.
-fn violated(run: &Run) -> Vec<&'static str> {
+fn violated(run: &ShownRun) -> Vec<&'static str> {
     run.verdicts.iter().filter(|it| it.verdict.word() == "violated").map(|it| it.property.id).collect()
 }
 
@@ -125,7 +125,7 @@ fn sampled(source: &str, query: &str, steps_max: u64) -> DefaultSearchReport {
 fn assert_counterexamples_replay(verdicts: &Verdicts) {
     let inside = verdicts.rows.iter().filter_map(|row| row.counterexample.as_ref());
     for found in inside.chain(verdicts.beyond.iter().map(|beyond| &beyond.counterexample)) {
-        let run = Run::of(Link::read(&found.link, KNOWN).expect("a link").scenario);
+        let run = ShownRun::of(Link::read(&found.link, KNOWN).expect("a link").scenario);
         let result = run.verdicts.iter().find(|it| it.property.id == found.property).expect("a verdict");
         assert_ne!(result.verdict.word(), "holds", "{}", found.link);
     }

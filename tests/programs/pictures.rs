@@ -26,7 +26,7 @@ db = Database(coupons={code: {'discount': 10, 'used': False} for code in ['SAVE5
 ";
 
 /// The picture with the playhead at an event.
-pub fn svg(run: &Run, (orientation, size): Screen, event: u32) -> String {
+pub fn svg(run: &ShownRun, (orientation, size): Screen, event: u32) -> String {
     let axis = Axis::of(run, Scale::Folded);
     let flow = Flow::of(run, &axis);
     let layout = Layout::fit(run, &axis, &flow, orientation, size, 1.0);
@@ -40,8 +40,8 @@ pub fn texts(svg: &str) -> Vec<&str> {
     svg.split("</text>").filter_map(|piece| piece.rsplit_once("<text")?.1.split_once('>')).map(|it| it.1).collect()
 }
 
-fn listed(id: &str) -> Run {
-    Run::of(KNOWN.find(id).unwrap().scenario())
+fn listed(id: &str) -> ShownRun {
+    ShownRun::of(KNOWN.find(id).unwrap().scenario())
 }
 
 #[test]
@@ -96,7 +96,7 @@ fn the_partition_tag_is_on_the_side_without_a_quorum() {
 fn a_folded_message_is_drawn_while_the_playhead_is_at_its_arrival() {
     let run = listed("redis-sentinel-calm");
     let is_pong =
-        |(_, arrow): &(_, &faultline_scenario::story::ArrowStory)| arrow.is_folded && arrow.label.short.en == "PONG";
+        |(_, arrow): &(_, &faultline_figure::story::ArrowStory)| arrow.is_folded && arrow.label.short.en == "PONG";
     let (message, _) = run.trace.messages.iter().zip(&run.story().arrows).find(is_pong).unwrap();
     let picture = svg(&run, PHONE, run.trace.event_of(message.ends[0]));
     assert_eq!(texts(picture.split_once("class=\"unfolded\"").unwrap().1)[0], "PONG");
@@ -104,7 +104,7 @@ fn a_folded_message_is_drawn_while_the_playhead_is_at_its_arrival() {
 
 #[test]
 fn a_glossary_lists_only_messages() {
-    let kinds = |run: Run| run.scenario.protocol.terms().iter().map(|term| term.kind).collect::<Vec<_>>();
+    let kinds = |run: ShownRun| run.scenario.protocol.terms().iter().map(|term| term.kind).collect::<Vec<_>>();
     let kafka = kinds(listed("kafka-replication-calm"));
     assert!(kafka.contains(&"produce") && !kafka.contains(&"main") && !kafka.contains(&"leads"));
     assert!(!kinds(run_of(COUPON, "")).contains(&"main"));

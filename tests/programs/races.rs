@@ -17,7 +17,7 @@ fn verdict(source: &str, settings: &str, property: &str) -> Verdict {
         let link = Link::read(&found.link, KNOWN).expect("a link");
         assert!(found.added.iter().all(|fault| fault.contains("preempt-statement")), "{:?}", found.added);
 
-        let run = Run::of(link.scenario);
+        let run = ShownRun::of(link.scenario);
         assert_eq!(violated(&run), [property]);
         let notes = run.outline().rows.iter().filter_map(|row| row.note.as_ref());
         assert_eq!(notes.filter(|note| note.en.contains("is preempted")).count(), 1);

@@ -26,7 +26,7 @@ struct Granted {
 }
 
 impl Granted {
-    fn of(run: &Run) -> Granted {
+    fn of(run: &ShownRun) -> Granted {
         Granted {
             assumptions: in_force(&run.scenario, &run.topology),
             actions: free_actions(&run.scenario, &run.topology).unwrap_or(0).into(),
@@ -37,7 +37,7 @@ impl Granted {
     }
 
     /// Grants exactly what a phrase says, as its reader would.
-    fn grant(&mut self, phrase: &str, run: &Run) {
+    fn grant(&mut self, phrase: &str, run: &ShownRun) {
         let assumptions = &mut self.assumptions;
         let node = |name| run.topology.named(name).unwrap_or_else(|| panic!("{phrase}"));
         let length = |number, unit| Some(format!("{number}{unit}").parse::<Span>().expect("a length"));
@@ -68,7 +68,7 @@ impl Granted {
         }
     }
 
-    fn contains(&self, run: &Run, is_liveness: bool, violation: Instant) -> bool {
+    fn contains(&self, run: &ShownRun, is_liveness: bool, violation: Instant) -> bool {
         let Scenario { faults, protocol, .. } = &run.scenario;
         let is_action = |it: &&Fault| matches!(it, Fault::CustomFault { key, .. } if protocol.requests().contains(key));
         let is_counted = |it: &&Fault| !(it.is_recovery() || it.is_free_choice() || matches!(it, Fault::First { .. }));
@@ -101,7 +101,7 @@ impl Granted {
     }
 }
 
-fn down_at_the_end(run: &Run) -> Vec<NodeId> {
+fn down_at_the_end(run: &ShownRun) -> Vec<NodeId> {
     let lasting = run.trace.stretches.iter().filter(|it| it.what == StretchKind::Down && it.to.is_none());
     lasting.map(|it| it.node).collect()
 }
@@ -117,7 +117,7 @@ fn assert_is_exact(beyond: &Beyond) {
     let found = &beyond.counterexample;
     let scenario = Link::read(&found.link, KNOWN).expect("a link").scenario;
     let is_liveness = scenario.property(&found.property).is_ok_and(|it| it.kind == PropertyKind::Eventually);
-    let run = Run::of(scenario.clone());
+    let run = ShownRun::of(scenario.clone());
     let context = format!("{} {}", beyond.sentence, found.link);
 
     let phrases = phrases(beyond);
@@ -145,7 +145,8 @@ fn assert_is_exact(beyond: &Beyond) {
 
     // The violation needs each fault, and each node that is said to stay down.
     let holds = |faults: Vec<Fault>| {
-        let run = Run::of(Scenario { faults, until: scenario.until.times(2) + Span::seconds(120), ..scenario.clone() });
+        let run =
+            ShownRun::of(Scenario { faults, until: scenario.until.times(2) + Span::seconds(120), ..scenario.clone() });
         // Without an earlier fault, a restart at a fixed time can come too late.
         let mut granted = Granted::of(&run);
         for phrase in phrases.iter() {

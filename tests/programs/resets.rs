@@ -158,5 +158,5 @@ fn a_program_can_have_a_parameter_of_that_name() {
     let source = format!("RESET = param(False)\n{CALLER}");
     let link = link_of(&source, "reset=on&reset=client/redis@0.5ms").to_string();
     assert!(link.contains("reset=on&") && link.contains("reset=client/redis@"), "{link}");
-    assert_eq!(violated(&Run::of(Link::read(&link, KNOWN).expect("a link").scenario)), ["never-fails-early"]);
+    assert_eq!(violated(&ShownRun::of(Link::read(&link, KNOWN).expect("a link").scenario)), ["never-fails-early"]);
 }

@@ -26,7 +26,7 @@ def atomic():
     return server.cached <= server.stored
 ";
 
-fn last_fields(run: &Run, node: usize) -> Vec<String> {
+fn last_fields(run: &ShownRun, node: usize) -> Vec<String> {
     let text =
         |value: &FieldValue| if let FieldValue::Text(text) = value { text.en.to_string() } else { String::new() };
     run.scene(run.len()).cards[node].fields.iter().map(|field| text(&field.value)).collect()

@@ -85,7 +85,7 @@ def saved():
     return not client.confirmed or 1 in db.orders
 ";
     let link = searched(source).answer.expect("a counterexample").run.link;
-    let run = Run::of(Link::read(&link, KNOWN).expect("a link").scenario);
+    let run = ShownRun::of(Link::read(&link, KNOWN).expect("a link").scenario);
     assert!(link.contains("restart=api") && untriggered(&run).next().is_none(), "{link}");
 }
 

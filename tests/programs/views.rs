@@ -32,7 +32,7 @@ fn declaring(view: &str) -> String {
     format!("{SOURCE}{view}\n")
 }
 
-fn last_views(run: &Run) -> Vec<View> {
+fn last_views(run: &ShownRun) -> Vec<View> {
     let views = |panel| if let Panel::Views(views) = panel { Some(views) } else { None };
     run.scene(run.len()).panels.into_iter().find_map(views).unwrap_or_default()
 }
@@ -146,8 +146,8 @@ fn a_program_that_defines_the_name_keeps_its_meaning() {
 
 #[test]
 fn a_copy_keeps_the_views_with_their_translations() {
-    let run = Run::of(KNOWN.find("circuit-breaker-outage").unwrap().scenario());
-    let copy = Run::of(program::copy(&run.scenario).unwrap());
+    let run = ShownRun::of(KNOWN.find("circuit-breaker-outage").unwrap().scenario());
+    let copy = ShownRun::of(program::copy(&run.scenario).unwrap());
     assert_eq!(last_views(&copy), last_views(&run));
     assert_eq!(last_views(&copy)[0].title.zh, "熔断器");
 }

@@ -87,7 +87,7 @@ fn the_examples_have_no_warning_and_run_alike_in_both_languages() {
 
 #[test]
 fn a_copy_of_a_catalogue_program_keeps_its_labels_in_its_link() {
-    let cards = |run: Run| run.scene(run.len() - 1).cards;
+    let cards = |run: ShownRun| run.scene(run.len() - 1).cards;
     for protocol in CATALOGUE.iter().filter(|protocol| protocol.source().is_some()) {
         let original = faultline_scenario::Scenario::of(*protocol);
         let copy = Link::of(program::copy(&original).expect("a copy")).to_string();
@@ -95,6 +95,6 @@ fn a_copy_of_a_catalogue_program_keeps_its_labels_in_its_link() {
         let names = |cards: Vec<faultline_protocol::card::Card>| -> Vec<_> {
             cards.into_iter().flat_map(|card| card.fields).map(|field| field.label).collect()
         };
-        assert_eq!(names(cards(Run::of(copy))), names(cards(Run::of(original))), "{}", protocol.id());
+        assert_eq!(names(cards(ShownRun::of(copy))), names(cards(ShownRun::of(original))), "{}", protocol.id());
     }
 }

@@ -3,13 +3,13 @@
 
 use super::{Search, asking};
 use faultline_check::Verdict;
+use faultline_figure::ShownRun;
 use faultline_link::parsing::Read;
 use faultline_picture::thumbnail::Thumbnail;
 use faultline_scenario::Scenario;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::{Link, Position};
 use faultline_scenario::notation::Notation;
-use faultline_scenario::run::Run;
 use faultline_scenario::untriggered::{untriggered, warning};
 use faultline_scenario::window::told;
 use faultline_scenario::words::Words;
@@ -234,13 +234,13 @@ impl StartedRun {
     fn of(scenario: &Scenario, added: &[Fault], progress: Text) -> StartedRun {
         let mut scenario = scenario.clone();
         scenario.faults.extend_from_slice(added);
-        let run = Run::within(scenario, Limits { events_max: DRAWN_EVENTS_MAX, ..Limits::default() });
+        let run = ShownRun::within(scenario, Limits { events_max: DRAWN_EVENTS_MAX, ..Limits::default() });
         let words = Words::new(run.scenario.protocol, &run.topology);
         StartedRun {
             faults: joined(added.iter().map(|fault| words.fault(fault))),
             picture: Thumbnail::of(&run).svg(),
             progress,
-            link: Link::of(run.scenario).to_string(),
+            link: Link::of(run.scenario.clone()).to_string(),
         }
     }
 }
@@ -248,7 +248,7 @@ impl StartedRun {
 impl Outcome {
     /// The verdict of one run, which opens at its decisive event.
     fn of_run(link: Link) -> Outcome {
-        let run = Run::of(link.scenario.clone());
+        let run = ShownRun::of(link.scenario.clone());
         let result = run.asked().expect("a table's protocol has properties");
         let (broken, detail) = match &result.verdict {
             Verdict::Violated { why, .. } | Verdict::NotYet { why } => {
@@ -328,12 +328,12 @@ fn joined(faults: impl Iterator<Item = Text>) -> Text {
 }
 
 /// The title of a property that an attempt violates and the task's own run does not.
-fn other_violation(attempt: &Run, given: &Scenario) -> Option<&'static Text> {
-    let violated = |run: &Run| {
+fn other_violation(attempt: &ShownRun, given: &Scenario) -> Option<&'static Text> {
+    let violated = |run: &ShownRun| {
         let verdicts = run.verdicts.iter().filter(|result| matches!(result.verdict, Verdict::Violated { .. }));
         verdicts.map(|result| result.property).collect::<Vec<_>>()
     };
-    let before = violated(&Run::of(given.clone()));
+    let before = violated(&ShownRun::of(given.clone()));
     let new = violated(attempt).into_iter().find(|property| before.iter().all(|known| known.id != property.id));
     new.map(|property| &property.title)
 }
@@ -343,7 +343,7 @@ pub fn check_task(task: Search, barred: &[&str], link: &str, catalogue: Catalogu
     let given = asking(task.run, task.property, catalogue)?.scenario;
     let mut link = Link::read(link, catalogue)?;
     link.scenario.about.clone_from(&given.about);
-    let run = Run::of(link.scenario.clone());
+    let run = ShownRun::of(link.scenario.clone());
     let result = run.asked().expect("the task's protocol has properties");
     let last = run.len().saturating_sub(1);
     let (breaks, at) = match result.verdict {

@@ -4,10 +4,10 @@ use super::live::{Order, Outcome, PICTURES_MAX, answer, check_task};
 use super::*;
 use faultline_catalogue::CATALOGUE;
 use faultline_check::Verdict;
+use faultline_figure::ShownRun;
 use faultline_index::subjects::numbered;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::Link;
-use faultline_scenario::run::Run;
 use faultline_sim::trace::StepKind;
 use std::ops::RangeInclusive;
 
@@ -17,16 +17,16 @@ fn chapter(id: &str) -> &'static Chapter {
     CHAPTERS.iter().find(|chapter| chapter.id == id).expect("a chapter")
 }
 
-fn run(link: &str) -> Run {
-    Run::of(Link::read(link, KNOWN).unwrap_or_else(|bad| panic!("{link}: {}", bad.sentence())).scenario)
+fn run(link: &str) -> ShownRun {
+    ShownRun::of(Link::read(link, KNOWN).unwrap_or_else(|bad| panic!("{link}: {}", bad.sentence())).scenario)
 }
 
-fn ends<'a>(run: &'a Run, property: &str) -> &'a Verdict {
+fn ends<'a>(run: &'a ShownRun, property: &str) -> &'a Verdict {
     let result = run.verdicts.iter().find(|result| result.property.id == property);
     &result.unwrap_or_else(|| panic!("no property {property}")).verdict
 }
 
-fn checked_run(story: &Story, lengths: RangeInclusive<usize>) -> Run {
+fn checked_run(story: &Story, lengths: RangeInclusive<usize>) -> ShownRun {
     let run = run(story.run);
     assert!(lengths.contains(&story.steps.len()), "{}: {} steps", story.run, story.steps.len());
     assert!(story.steps.is_sorted_by_key(|step| step.event), "{}: the steps go back", story.run);

@@ -6,11 +6,11 @@ use clap::{Arg, ArgAction, ArgMatches, Command};
 use faultline_catalogue::COMPARISONS;
 use faultline_check::measure::{self, Extent, Measure, Unit};
 use faultline_export::json;
+use faultline_figure::ShownRun;
+use faultline_figure::omitted::{Omitted, omitted};
 use faultline_protocol::Protocol;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::Link;
-use faultline_scenario::omitted::{Omitted, omitted};
-use faultline_scenario::run::Run;
 use faultline_scenario::side_by_side::{carry, first_difference};
 use faultline_scenario::window::outlook;
 use faultline_scenario::words::instant;
@@ -22,12 +22,12 @@ use std::ptr;
 
 /// One protocol's run.
 struct Compared {
-    run: Run,
+    run: ShownRun,
     measures: Vec<Measure>,
 }
 
 impl Compared {
-    fn of(run: Run) -> Compared {
+    fn of(run: ShownRun) -> Compared {
         let measures = run.measures();
         Compared { run, measures }
     }
@@ -92,11 +92,11 @@ fn with_others(
     out: &mut dyn Write,
 ) -> Result<Conclusion, Failure> {
     let others = others(catalogue, &link, ids)?;
-    let original = Compared::of(Run::of(link.scenario));
+    let original = Compared::of(ShownRun::of(link.scenario));
     let mut all = vec![original];
     for protocol in others {
         let carried = carry(&all[0].run, protocol);
-        all.push(Compared::of(Run::of(carried.scenario)));
+        all.push(Compared::of(ShownRun::of(carried.scenario)));
     }
     if as_json {
         for compared in &all {

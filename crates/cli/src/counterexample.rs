@@ -49,8 +49,8 @@ pub(super) fn first(verdicts: &Verdicts) -> Option<&Counterexample> {
 /// The link of a counterexample's figure, in the language, the theme and the picture of the link that was searched.
 pub(super) fn figure(found: &Counterexample, searched: Link, catalogue: Catalogue) -> Result<Link, Failure> {
     let Link { mut scenario, scenario_spec, at, .. } = steps::link(&found.link, Some(&found.property), catalogue)?;
-    if let Some(edits) = searched.scenario.values.figure_edits() {
-        scenario.values.set_figure_edits(Some(edits.clone()));
+    if let Some(edits) = searched.scenario.figure_edits.as_ref() {
+        scenario.figure_edits = Some(edits.clone());
     }
     let picture = searched.diagram().or(Some(Picture::Steps));
     Ok(Link { scenario, scenario_spec, at, picture, digest: None, ..searched })

@@ -4,13 +4,13 @@ use super::figure::Edits;
 use super::options::{self, Parsed};
 use super::{Conclusion, Failure, counterexample, help};
 use clap::{ArgMatches, Command};
-use faultline_export::framed::{Framed, ImageFrame, WIDTHS_PX};
 use faultline_export::{Export, Form, carrier};
+use faultline_export::{ImageFrame, WIDTHS_PX};
+use faultline_figure::ShownRun;
+use faultline_figure::live::horizon;
 use faultline_picture::source::qr_refusal;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::{Link, mismatch};
-use faultline_scenario::live::horizon;
-use faultline_scenario::run::Run;
 use faultline_sim::time::Instant;
 use faultline_text::{Language, Text};
 use std::io::Write;
@@ -85,21 +85,21 @@ pub(super) fn export(
         None => link,
     };
     let run = simulate(link);
-    let mut export = Export::of(&run, link).map_err(failure)?;
+    let mut export = Export::of_shown(&run, link).map_err(failure)?;
     let (address, frame) = address_and_frame(&link.to_string(), link.has_code(), arguments, err)?;
     export.address = address;
-    let export = Framed::of(&export, frame);
+    export.frame = frame;
     if let Some(warning) = link.warning().or_else(|| mismatch(link.digest?, run.digest)) {
         writeln!(err, "warning: {warning}.")?;
     }
-    for warning in super::figure::warnings(&export.figure, export.language) {
+    for warning in super::figure::warnings(&export.figure(), export.language) {
         writeln!(err, "warning: {warning}")?;
     }
 
     let file = match *arguments.value::<Format>("as") {
         Format::Text(form) => export.write(form).map_err(failure)?.into_bytes(),
         Format::Png => png(&export.write(Form::Picture).map_err(failure)?, export.language, &export.address, err)?,
-        Format::Gif => gif(&export, frame, err)?,
+        Format::Gif => gif(&export, err)?,
     };
     out.write_all(&file)?;
     Ok(Conclusion::Done)
@@ -126,13 +126,13 @@ pub(super) fn address_and_frame(
 }
 
 /// A sandbox keeps running, so its range can begin after its horizon.
-fn simulate(link: &Link) -> Run {
+fn simulate(link: &Link) -> ShownRun {
     let scenario = link.scenario.clone();
     match link.play.and_then(|range| range.from.max(range.to)) {
         Some(at) if scenario.values.is_sandbox() && at > Instant::START + scenario.until => {
             horizon::run_beyond(scenario, at)
         }
-        _ => Run::of(scenario),
+        _ => ShownRun::of(scenario),
     }
 }
 
@@ -149,8 +149,8 @@ pub(super) fn png(svg: &str, language: Language, address: &str, err: &mut dyn Wr
     })
 }
 
-fn gif(export: &Export, frame: ImageFrame, err: &mut dyn Write) -> Result<Vec<u8>, Failure> {
-    let gif = faultline_export::animated_gif::GifLayout::framed(export, frame).map_err(failure)?;
+fn gif(export: &Export, err: &mut dyn Write) -> Result<Vec<u8>, Failure> {
+    let gif = faultline_export::animated_gif::GifLayout::of(export).map_err(failure)?;
     let (width, height, mut pixels) = render(export.language, gif.sprite_sheet(), 1.0, err)?;
     demultiply(&mut pixels);
 

@@ -7,18 +7,19 @@ use clap::ArgMatches;
 use faultline_content::document::{Document, Error, Node};
 use faultline_content::figure::{self, Author, Entry, Value, Words};
 use faultline_figure::Resolved;
+use faultline_figure::ShownRun;
 use faultline_figure::draft::Draft;
+use faultline_figure::edits::Runs;
+use faultline_figure::edits::encoding;
+use faultline_figure::edits::encoding::cleaned;
 use faultline_figure::edits::text::RUN;
 use faultline_figure::edits::{FigureEdit, stored_after};
+use faultline_figure::outline::Reason;
 use faultline_figure::review;
 use faultline_picture::layout::Layout;
 use faultline_protocol::annotation::{Annotation, Extra, Figure, Name};
 use faultline_scenario::catalogue::Catalogue;
-use faultline_scenario::figure_edits::Runs;
-use faultline_scenario::figure_edits::encoding::{self, cleaned};
 use faultline_scenario::link::Link;
-use faultline_scenario::outline::Reason;
-use faultline_scenario::run::Run;
 use faultline_text::{Language, Text};
 
 /// Begins a line of edits in a program, to which it is a comment.
@@ -101,7 +102,7 @@ impl Edits {
     /// They come after any that the link has. One that does not apply to its run is an error.
     pub fn applied_to(&self, mut link: Link) -> Result<Link, Failure> {
         let edits = self.edits().map_err(failure)?;
-        let run = Run::of(link.scenario.clone());
+        let run = ShownRun::of(link.scenario.clone());
         if let Some(why) = run.figure_error() {
             return Err(Failure::Input(why.en.to_string()));
         }
@@ -111,7 +112,7 @@ impl Edits {
         let changes: Vec<FigureEdit> = edits.iter().map(|(edit, _)| FigureEdit::Set(edit.clone())).collect();
         // They are not bound to this run, because `--search` draws them on its counterexample.
         let encoded = encoding::encode(stored_after(&changes, Runs::alone(&run))).map_err(too_large)?;
-        link.scenario.values.set_figure_edits(encoded.clone());
+        link.scenario.figure_edits = encoded.clone();
 
         let draft = Resolved::exported(&link, &run.with_figure_edits(encoded)).draft();
 

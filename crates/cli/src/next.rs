@@ -4,10 +4,10 @@ use super::options;
 use super::{Conclusion, Failure, help};
 use clap::Command;
 use faultline_export::json::text;
+use faultline_figure::ShownRun;
 use faultline_scenario::Scenario;
 use faultline_scenario::link::{Link, Position};
 use faultline_scenario::next::{Endings, Group, Next};
-use faultline_scenario::run::Run;
 use faultline_sim::time::Instant;
 use serde_json::json;
 use std::io::Write;
@@ -31,7 +31,7 @@ pub(super) fn next(link: Link, as_json: bool, out: &mut dyn Write) -> Result<Con
                 .to_owned(),
         ));
     }
-    let run = Run::of(link.scenario);
+    let run = ShownRun::of(link.scenario);
     let event = link.at.unwrap_or(Instant::START.into()).event(&run.trace);
     let Next { possible_events, left_out } = Next::after(&run, event).unwrap_or_default();
     let mut endings = Endings::new(&run, &possible_events);

@@ -5,10 +5,10 @@ use super::{Conclusion, Failure, help, program};
 use clap::Command;
 use faultline_check::Verdict;
 use faultline_export::json;
+use faultline_figure::ShownRun;
 use faultline_scenario::catalogue::Listed;
 use faultline_scenario::link::{Link, mismatch};
 use faultline_scenario::program::{InputError, warnings};
-use faultline_scenario::run::Run;
 use faultline_scenario::transcript::transcript;
 use faultline_scenario::untriggered::untriggered;
 use faultline_scenario::window::outlook;
@@ -36,7 +36,7 @@ pub(super) fn run(link: Link, as_json: bool, out: &mut dyn Write, err: &mut dyn 
         writeln!(err, "faultline: {warning}.")?;
     }
     program::write_warnings(&warnings(&link.scenario, false), &link.scenario, err)?;
-    let run = Run::of(link.scenario.clone());
+    let run = ShownRun::of(link.scenario.clone());
     let original = unmodified(&link);
     if as_json {
         write_json(&run, &link, original, out)?;
@@ -58,7 +58,7 @@ pub(super) fn run(link: Link, as_json: bool, out: &mut dyn Write, err: &mut dyn 
 }
 
 /// Compares a run with the link's digest and the catalogue's verdicts, and reports each difference.
-fn is_as_recorded(run: &Run, link: &Link, original: Option<Listed>, err: &mut dyn Write) -> Result<bool, Failure> {
+fn is_as_recorded(run: &ShownRun, link: &Link, original: Option<Listed>, err: &mut dyn Write) -> Result<bool, Failure> {
     let mut is_same = true;
     for result in &run.verdicts {
         let id = result.property.id;
@@ -82,7 +82,7 @@ fn unmodified(link: &Link) -> Option<Listed> {
     (!link.scenario.values.is_sandbox() && listed.scenario() == link.scenario).then_some(listed)
 }
 
-fn write_json(run: &Run, link: &Link, original: Option<Listed>, out: &mut dyn Write) -> Result<(), Failure> {
+fn write_json(run: &ShownRun, link: &Link, original: Option<Listed>, out: &mut dyn Write) -> Result<(), Failure> {
     for (event, narration) in (0..).zip(run.narration()) {
         writeln!(out, "{}", json::narrated_event(run, event, &narration))?;
     }

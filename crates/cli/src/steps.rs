@@ -1,11 +1,11 @@
 //! A counterexample as the rows of its outline, for the terminal and for Markdown reports.
 
 use super::Failure;
+use faultline_figure::ShownRun;
+use faultline_figure::outline::{Leg, Row, RowKind};
 use faultline_scenario::About;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::Link;
-use faultline_scenario::outline::{Leg, Row, RowKind};
-use faultline_scenario::run::Run;
 use faultline_scenario::words::instant;
 use faultline_sim::show::Panel;
 use faultline_sim::trace::StepKind;
@@ -21,12 +21,12 @@ pub(super) fn link(text: &str, property: Option<&str>, catalogue: Catalogue) -> 
 }
 
 /// The run of that link.
-pub(super) fn run(text: &str, property: Option<&str>, catalogue: Catalogue) -> Result<Run, Failure> {
-    Ok(Run::of(link(text, property, catalogue)?.scenario))
+pub(super) fn run(text: &str, property: Option<&str>, catalogue: Catalogue) -> Result<ShownRun, Failure> {
+    Ok(ShownRun::of(link(text, property, catalogue)?.scenario))
 }
 
 /// Prints each row, and below it the last line of a program that it ran.
-pub(super) fn write(run: &Run, out: &mut dyn Write) -> Result<(), Failure> {
+pub(super) fn write(run: &ShownRun, out: &mut dyn Write) -> Result<(), Failure> {
     for row in run.outline().rows_without_verdict() {
         let number = row.number.map_or_else(|| "…".to_owned(), |number| format!("{number}."));
         let at = row.at.map(instant).unwrap_or_default();
@@ -40,7 +40,7 @@ pub(super) fn write(run: &Run, out: &mut dyn Write) -> Result<(), Failure> {
 }
 
 /// Of a message, that is the last line of its handler. A built-in component has no lines, so it is that of the call.
-fn last_line(run: &Run, row: &Row) -> Option<(u16, &'static str)> {
+fn last_line(run: &ShownRun, row: &Row) -> Option<(u16, &'static str)> {
     let source = run.scenario.protocol.source()?;
     let trace = &run.trace;
     let text = |line: u16| Some((line, source.text().lines().nth(usize::from(line).saturating_sub(1))?));

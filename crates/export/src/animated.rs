@@ -2,7 +2,6 @@
 //! key step to show its cards, panel and narration. With reduced motion or no animation support, it shows the last
 //! frame.
 
-use super::framed::Framed;
 use super::picture::{Framing, with_panel};
 use super::{Export, too_long};
 use faultline_picture::flow::camera::NIB_PX;
@@ -35,9 +34,9 @@ pub(super) struct Timeline {
     pub duration_ms: f64,
 }
 
-pub(super) fn write(export: &Framed) -> Result<String, Text> {
+pub(super) fn write(export: &Export) -> Result<String, Text> {
     let framing = Framing::for_export(export)?;
-    let flow = framing.flow(export.run, export.language);
+    let flow = framing.flow(&export.run, export.language);
     let play = Timeline::of(export, &framing)?;
     let title = export.title();
     let view = framing.view(export.colour_scheme, &title, &export.address);
@@ -62,7 +61,7 @@ pub(super) fn write(export: &Framed) -> Result<String, Text> {
 
 impl Timeline {
     pub fn of(export: &Export, framing: &Framing) -> Result<Timeline, Text> {
-        let run = export.run;
+        let run = &*export.run;
         let range = framing.range;
         let flow = framing.flow(run, export.language);
         let zoom = flow.geometry.zoom;

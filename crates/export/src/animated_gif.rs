@@ -5,7 +5,6 @@ mod live;
 
 use super::animated::{SENTENCE_PX, Timeline, write_sentence};
 use super::carrier::is_picture;
-use super::framed::{Framed, ImageFrame};
 use super::live::Live;
 use super::palette::{Colour, Palette};
 use super::picture::{Framing, with_panel};
@@ -103,23 +102,18 @@ struct GifFrame {
 impl GifLayout {
     /// Fails if the range is too long for a GIF.
     pub fn of(export: &Export) -> Result<GifLayout, Text> {
-        GifLayout::framed(export, ImageFrame::default())
-    }
-
-    /// The same at a width, or with its source.
-    pub fn framed(export: &Export, frame: ImageFrame) -> Result<GifLayout, Text> {
-        let colour_scheme =
-            if export.colour_scheme == ColourScheme::Dark { ColourScheme::Dark } else { ColourScheme::Light };
-        let export = Export { colour_scheme, ..export.clone() };
-        let export = Framed::of(&export, frame);
-        match export.figure.picture() {
+        let mut export = export.clone();
+        if export.colour_scheme != ColourScheme::Dark {
+            export.colour_scheme = ColourScheme::Light;
+        }
+        match export.figure().picture() {
             Picture::Live => GifLayout::of_live(&export),
             Picture::Timeline => GifLayout::of_timeline(&export),
             _ => GifLayout::of_steps(&export),
         }
     }
 
-    fn of_steps(export: &Framed) -> Result<GifLayout, Text> {
+    fn of_steps(export: &Export) -> Result<GifLayout, Text> {
         let animation = export.animation();
         let (sprite_sheet, height) = animation.sprite_sheet(export.colour_scheme);
         let width = animation.size().0;
@@ -137,7 +131,7 @@ impl GifLayout {
         })
     }
 
-    fn of_live(export: &Framed) -> Result<GifLayout, Text> {
+    fn of_live(export: &Export) -> Result<GifLayout, Text> {
         let mut sheet = Live::of(export).sheet()?;
         let (width, height) = sheet.size;
         if width as f64 * height as f64 > PIXELS_MAX {
@@ -154,10 +148,10 @@ impl GifLayout {
         })
     }
 
-    fn of_timeline(export: &Framed) -> Result<GifLayout, Text> {
+    fn of_timeline(export: &Export) -> Result<GifLayout, Text> {
         let colour_scheme = export.colour_scheme;
         let framing = Framing::for_export(export)?;
-        let sheet = framing.flow(export.run, export.language);
+        let sheet = framing.flow(&export.run, export.language);
         let timeline = Timeline::of(export, &framing)?;
         let title = export.title();
         let view = framing.view(colour_scheme, &title, &export.address);

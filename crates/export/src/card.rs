@@ -1,12 +1,12 @@
 //! Link preview cards (Open Graph images): a scenario's question above its run.
 
 use faultline_figure::Resolved;
+use faultline_figure::ShownRun;
 use faultline_picture::steps::stage;
 use faultline_picture::svg::TOKENS;
 use faultline_picture::text_metrics::wrapped;
 use faultline_scenario::catalogue::Listed;
 use faultline_scenario::link::{Link, Picture};
-use faultline_scenario::run::Run;
 use faultline_text::Language;
 use std::fmt::Write;
 
@@ -29,7 +29,7 @@ const BETWEEN_PX: f64 = 18.0;
 const STEPS_SCALE: f64 = 1.2;
 
 /// A scenario's card as SVG. Colours are literal, because rasterizers don't support custom properties.
-pub fn write(listed: Listed, run: &Run, language: Language) -> String {
+pub fn write(listed: Listed, run: &ShownRun, language: Language) -> String {
     let localized = |text: &faultline_text::Text| text.in_language(language).to_owned();
     let wide = f64::from(WIDTH_PX);
     let high = f64::from(HEIGHT_PX);

@@ -4,8 +4,8 @@
 //! The link is in a PNG's `tEXt` chunk `Faultline`, a GIF's comment, an SVG's `metadata`, the first line of Mermaid and
 //! ShiViz, and the last line of JSON and a table. It must be within the first or last 80 KB of the file.
 
-use super::framed::ImageFrame;
 use super::wire::BYTES_READ_MAX;
+use crate::ImageFrame;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use faultline_link::VERSION;

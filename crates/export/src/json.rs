@@ -2,9 +2,10 @@
 
 use super::Export;
 use faultline_check::Verdict;
+use faultline_figure::ShownRun;
 use faultline_scenario::link::Link;
 use faultline_scenario::notation::Notation;
-use faultline_scenario::run::{PropertyVerdict, Run};
+use faultline_scenario::run::PropertyVerdict;
 use faultline_scenario::transcript::{ending_word, loss_word};
 use faultline_sim::name::{LocalName, MessageName};
 use faultline_sim::trace::{EventIndex, FaultIndex, Step, StepKind};
@@ -35,7 +36,7 @@ pub(super) fn write(export: &Export) -> String {
 }
 
 /// The summary of a run. It lists the faults that did not apply, because the verdicts don't cover them.
-pub fn ending(run: &Run, link: &Link) -> Value {
+pub fn ending(run: &ShownRun, link: &Link) -> Value {
     let missed = (0..run.scenario.faults.len() as FaultIndex).filter(|index| !run.trace.applied(*index));
     json!({
         "events": run.len(),
@@ -53,7 +54,7 @@ pub fn text(text: &Text) -> Value {
 }
 
 /// One event with its effects, and its sentence from [`Run::narration`].
-pub fn narrated_event(run: &Run, event: EventIndex, narration: &Text) -> Value {
+pub fn narrated_event(run: &ShownRun, event: EventIndex, narration: &Text) -> Value {
     let steps = run.trace.steps_of(event);
     let mut object = step(run, steps[0]);
     object.insert("event".to_owned(), event.into());
@@ -65,7 +66,7 @@ pub fn narrated_event(run: &Run, event: EventIndex, narration: &Text) -> Value {
     Value::Object(object)
 }
 
-fn step(run: &Run, step: Step) -> Map<String, Value> {
+fn step(run: &ShownRun, step: Step) -> Map<String, Value> {
     let trace = &run.trace;
     let message = |index| message_name(run, trace.message(index).name);
     let local = |index| local_name(trace.local(index).name);
@@ -92,7 +93,7 @@ fn step(run: &Run, step: Step) -> Map<String, Value> {
     }
 }
 
-fn message_name(run: &Run, name: MessageName) -> Value {
+fn message_name(run: &ShownRun, name: MessageName) -> Value {
     json!({
         "from": run.topology.name(name.from),
         "to": run.topology.name(name.to),
@@ -106,7 +107,7 @@ fn local_name(name: LocalName) -> Value {
     json!({ "kind": name.kind, "subject": name.subject.0, "ordinal": name.ordinal })
 }
 
-fn fault(run: &Run, index: FaultIndex) -> Value {
+fn fault(run: &ShownRun, index: FaultIndex) -> Value {
     let notation = Notation::new(run.scenario.protocol, &run.topology);
     run.scenario.faults.get(usize::from(index)).map_or(Value::Null, |fault| notation.write(fault).into())
 }

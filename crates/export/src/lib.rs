@@ -24,7 +24,7 @@ pub mod animated_gif;
 pub mod card;
 pub mod carrier;
 pub mod encoding;
-pub mod framed;
+mod export;
 pub mod history;
 pub mod json;
 mod live;
@@ -38,13 +38,12 @@ mod table;
 mod tests;
 pub mod wire;
 
-use faultline_picture::svg::ColourScheme;
-use faultline_scenario::link::{Link, Range};
-use faultline_scenario::run::Run;
+pub use export::{Export, ImageFrame, SMALL_PX, WIDTH_PX, WIDTHS_PX};
+use faultline_figure::ShownRun;
+use faultline_scenario::link::Range;
 use faultline_sim::trace::EventIndex;
+use faultline_text::Text;
 use faultline_text::say;
-use faultline_text::{Language, Text};
-use framed::{Framed, ImageFrame};
 
 /// An export format.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -100,7 +99,7 @@ pub struct EventRange {
 
 impl EventRange {
     /// The events in a time range. `None` if there are none.
-    pub fn of(run: &Run, range: Range) -> Option<EventRange> {
+    pub fn of(run: &ShownRun, range: Range) -> Option<EventRange> {
         let at = |event: &u32| run.trace.steps[*event as usize].at;
         let events = &run.trace.events;
         let first = range.from.map_or(0, |from| events.partition_point(|event| at(event) < from));
@@ -115,48 +114,6 @@ impl EventRange {
 
     pub fn contains(self, event: EventIndex) -> bool {
         self.events().contains(&event)
-    }
-}
-
-/// An export job: a run, a range and presentation options.
-#[derive(Clone)]
-pub struct Export<'a> {
-    pub run: &'a Run,
-    /// The link that identifies the run.
-    pub link: &'a Link,
-    /// The link to embed, with the page's URL if that is known. It is left out for a user's own program, whose source it
-    /// contains; set it to the link to include that.
-    pub address: String,
-    /// The range of events.
-    pub range: EventRange,
-    pub language: Language,
-    /// The colour scheme.
-    pub colour_scheme: ColourScheme,
-}
-
-impl<'a> Export<'a> {
-    /// Exports the link's `play` range, in its language and theme. Fails if the range has no events.
-    pub fn of(run: &'a Run, link: &'a Link) -> Result<Export<'a>, Text> {
-        use faultline_link::Theme;
-        let range = EventRange::of(run, link.play.unwrap_or_default()).ok_or_else(nothing_happens)?;
-        let language = link.language.unwrap_or(Language::English);
-        let colour_scheme = match link.theme {
-            None => ColourScheme::Both,
-            Some(Theme::Light) => ColourScheme::Light,
-            Some(Theme::Dark) => ColourScheme::Dark,
-        };
-        let address = carrier::address("", &link.to_string(), link.has_code(), ImageFrame::default());
-        Ok(Export { run, link, address, range, language, colour_scheme })
-    }
-
-    /// The address, if it reopens the run.
-    fn carried_link(&self) -> Option<&str> {
-        Some(self.address.as_str()).filter(|address| carrier::is_address(address))
-    }
-
-    /// Writes the run in a format. Fails if the range is too long for it, or if the run has nothing that it describes.
-    pub fn write(&self, form: Form) -> Result<String, Text> {
-        Framed::of(self, ImageFrame::default()).write(form)
     }
 }
 

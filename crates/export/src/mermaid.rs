@@ -1,13 +1,13 @@
 //! Mermaid sequence diagram export (<https://mermaid.js.org/syntax/sequenceDiagram.html>), of a run's steps or of all its
 //! events. Its arrows are horizontal, so an event's is placed where its message arrives and labelled with the time it was sent.
 
-use super::framed::Framed;
 use super::too_long;
+use crate::Export;
+use faultline_figure::ShownRun;
+use faultline_figure::outline::{Arrow, Column, Leg, Row, RowKind, titled};
 use faultline_figure::pair::Pair;
 use faultline_picture::table::Table;
 use faultline_picture::text_metrics::wrapped;
-use faultline_scenario::outline::{Arrow, Column, Leg, Row, RowKind, titled};
-use faultline_scenario::run::Run;
 use faultline_scenario::words::exactly;
 use faultline_sim::fault::Fault;
 use faultline_sim::payload::Tone;
@@ -23,8 +23,8 @@ const CHARACTERS_MAX: usize = 50_000;
 const PITCH_PX: f64 = 200.0;
 const LETTER_PX: f64 = 16.0;
 
-pub(super) fn write(export: &Framed) -> Result<String, Text> {
-    let diagram = Diagram { export, table: Table::with_ids(export.run, export.language) };
+pub(super) fn write(export: &Export) -> Result<String, Text> {
+    let diagram = Diagram { export, table: Table::with_ids(&export.run, export.language) };
     let mut text = diagram.heading();
     for event in export.range.events() {
         diagram.event(&mut text, event);
@@ -44,15 +44,15 @@ pub(super) fn write(export: &Framed) -> Result<String, Text> {
 }
 
 /// The rows of the figure, with its columns as participants.
-pub(super) fn write_steps(export: &Framed) -> String {
+pub(super) fn write_steps(export: &Export) -> String {
     let mut text = opening(export);
-    if let Some(pair) = export.figure.pair() {
+    if let Some(pair) = export.figure().pair() {
         write_pair(&mut text, &pair, export.language);
         return text;
     }
 
     let outline = export.run.outline();
-    let steps = Steps::of(export.run, &outline.columns, "", export.language);
+    let steps = Steps::of(&export.run, &outline.columns, "", export.language);
     steps.declare(&mut text, &mut Vec::new());
     for row in outline.rows.iter().filter(|row| export.range.contains(row.event)) {
         steps.write(&mut text, row);
@@ -98,7 +98,7 @@ struct Steps<'a> {
 }
 
 impl<'a> Steps<'a> {
-    fn of(run: &Run, columns: &'a [Column], suffix: &str, language: Language) -> Steps<'a> {
+    fn of(run: &ShownRun, columns: &'a [Column], suffix: &str, language: Language) -> Steps<'a> {
         let ids = columns.iter().map(|column| id(run.topology.name(column.nodes[0])) + suffix).collect();
         Steps { columns, ids, language }
     }
@@ -170,24 +170,24 @@ fn write_arrow(text: &mut String, arrow: &Arrow, mut label: &str, ids: &[String]
     }
 }
 
-fn opening(export: &Framed) -> String {
+fn opening(export: &Export) -> String {
     let mut text = export.carried_link().map_or_else(String::new, |link| format!("%% {link}\n"));
     text += "sequenceDiagram\n";
     put(&mut text, format_args!("accTitle: {}", escaped(&export.title())));
-    if export.figure.edited_title().is_some() {
+    if export.figure().edited_title().is_some() {
         put(&mut text, format_args!("title {}", escaped(&export.title())));
     }
     text
 }
 
 struct Diagram<'a> {
-    export: &'a Framed<'a>,
+    export: &'a Export<'a>,
     table: Table<'a>,
 }
 
 impl Diagram<'_> {
     fn heading(&self) -> String {
-        let run = self.export.run;
+        let run = &*self.export.run;
         let language = self.export.language;
         let mut text = opening(self.export);
         for (node, spec) in (0..).map(NodeId).zip(&run.topology.nodes) {

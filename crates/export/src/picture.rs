@@ -1,7 +1,7 @@
 //! The timeline as a still SVG image. By default it shows the page's resting frame, which spans from the cause to the decisive event.
 
-use super::framed::Framed;
 use super::{EventRange, Export, too_long};
+use faultline_figure::ShownRun;
 use faultline_picture::flow::flow_layout::LEAD_PX;
 use faultline_picture::flow::layout::resting_axis;
 use faultline_picture::flow::ruler::RULER_RIGHT_PX;
@@ -9,7 +9,6 @@ use faultline_picture::flow::{FlowLayout, Layout};
 use faultline_picture::panel::Dock;
 use faultline_picture::svg::{self, ColourScheme, Extras, HEADS_RIGHT_PX, View};
 use faultline_picture::{Axis, Flow, Geometry, Orientation, Scale};
-use faultline_scenario::run::Run;
 use faultline_text::{Language, Text};
 
 /// The usual width of a picture in pixels, and how far it grows to include the cause.
@@ -32,7 +31,7 @@ pub(super) struct Framing {
 
 impl Framing {
     /// The resting frame in a picture of this size.
-    pub fn resting(run: &Run, orientation: Orientation, size: (f64, f64)) -> Framing {
+    pub fn resting(run: &ShownRun, orientation: Orientation, size: (f64, f64)) -> Framing {
         let axis = Axis::of(run, Scale::Folded);
         let flow = Flow::of(run, &axis);
         let Layout { geometry, camera, .. } = Layout::fit_flow(run, &axis, &flow, orientation, size, 1.0);
@@ -49,14 +48,14 @@ impl Framing {
     }
 
     /// For a still picture of the resting frame: brings the faults that lead to a failure into view.
-    pub fn with_faults(self, run: &Run) -> Framing {
+    pub fn with_faults(self, run: &ShownRun) -> Framing {
         match resting_axis(run, &self.axis, &self.geometry, self.window.0) {
             Some(axis) => Framing { flow: Flow::of(run, &axis), axis, ..self },
             None => self,
         }
     }
 
-    fn starting_at(self, run: &Run, start: f64) -> Framing {
+    fn starting_at(self, run: &ShownRun, start: f64) -> Framing {
         let first = if start > 0.0 { run.trace.event_at(self.axis.instant(start)) + 1 } else { 0 };
         let range = EventRange { first: first.min(self.range.last), ..self.range };
         Framing { window: (start, self.window.1), range, ..self }
@@ -70,7 +69,7 @@ impl Framing {
     }
 
     fn of(export: &Export, orientation: Orientation, size: (f64, f64)) -> Result<Framing, Text> {
-        let run = export.run;
+        let run = &*export.run;
         let mut framing = Framing::resting(run, orientation, size);
         let px = |event| framing.axis.px(run.trace.event(event).at);
         let zoom = framing.geometry.zoom;
@@ -94,7 +93,7 @@ impl Framing {
         Ok(framing)
     }
 
-    pub fn flow<'a>(&'a self, run: &'a Run, language: Language) -> FlowLayout<'a> {
+    pub fn flow<'a>(&'a self, run: &'a ShownRun, language: Language) -> FlowLayout<'a> {
         FlowLayout { run, axis: &self.axis, flow: &self.flow, geometry: self.geometry, language }
     }
 
@@ -108,11 +107,11 @@ impl Framing {
 }
 
 /// In a small picture, time runs down.
-pub(super) fn write(export: &Framed, is_small: bool) -> Result<String, Text> {
+pub(super) fn write(export: &Export, is_small: bool) -> Result<String, Text> {
     let framing =
         if is_small { Framing::of(export, Orientation::Down, SMALL_PX)? } else { Framing::for_export(export)? };
-    let framing = if export.link.play.is_none() { framing.with_faults(export.run) } else { framing };
-    let flow = framing.flow(export.run, export.language);
+    let framing = if export.link.play.is_none() { framing.with_faults(&export.run) } else { framing };
+    let flow = framing.flow(&export.run, export.language);
     let title = export.title();
     let view = framing.view(export.colour_scheme, &title, &export.address);
     let layout = with_panel(&flow, &view);

@@ -13,7 +13,7 @@ use std::fmt::Write;
 type Clock = BTreeMap<NodeId, u32>;
 
 pub(super) fn write(export: &Export) -> String {
-    let run = export.run;
+    let run = &*export.run;
     let table = Table::with_ids(run, export.language);
     let mut clocks: Vec<Clock> = vec![Clock::new(); run.topology.nodes.len()];
     // The sender's clock for each message. Messages sent before the range have none.

@@ -1,6 +1,6 @@
 //! SQL export: the schema, the rows and each connection's statements (`docs/reference/databases.md`).
 
-use super::framed::Framed;
+use crate::Export;
 use faultline_scenario::program::PREEMPT;
 use faultline_scenario::sql::scripts;
 use faultline_scenario::words::Words;
@@ -16,9 +16,9 @@ fn only_delays(fault: &Fault) -> bool {
         || matches!(fault, Fault::CustomFault { key: PREEMPT, .. })
 }
 
-pub(super) fn write(export: &Framed) -> Result<String, Text> {
-    let run = export.run;
-    let scripts = scripts(export.run, export.range.last, export.language);
+pub(super) fn write(export: &Export) -> Result<String, Text> {
+    let run = &*export.run;
+    let scripts = scripts(&export.run, export.range.last, export.language);
     if scripts.is_empty() {
         return Err(say!(
             "This run has no SQL to export: only a program with a Database has any",

@@ -3,19 +3,22 @@
 use super::*;
 use faultline_catalogue::CATALOGUE;
 use faultline_scenario::catalogue::Catalogue;
+use faultline_scenario::link::Link;
 use faultline_sim::trace::{StepKind, Trace};
 use std::collections::BTreeMap;
 
 const CATALOGUE_OF_ALL: Catalogue = Catalogue(CATALOGUE);
 
-pub(crate) fn made(text: &str) -> (Run, Link) {
+pub(crate) fn made(text: &str) -> (ShownRun, Link) {
     let link = Link::read(text, CATALOGUE_OF_ALL).unwrap_or_else(|bad| panic!("{}", bad.sentence()));
-    (Run::of(link.scenario.clone()), link)
+    (ShownRun::of(link.scenario.clone()), link)
 }
 
 pub(crate) fn written(text: &str, form: Form) -> String {
     let (run, link) = made(text);
-    Export::of(&run, &link).and_then(|export| export.write(form)).unwrap_or_else(|sentence| panic!("{}", sentence.en))
+    Export::of_shown(&run, &link)
+        .and_then(|export| export.write(form))
+        .unwrap_or_else(|sentence| panic!("{}", sentence.en))
 }
 
 /// The host and vector clock of each entry of a ShiViz log.
@@ -164,7 +167,7 @@ fn a_picture_reaches_from_the_cause_to_the_decisive_event_unless_told_otherwise(
     for &(listed, ref run) in faultline_testkit::runs(CATALOGUE_OF_ALL) {
         let link = Link::of_scenario(listed);
         let id = listed.scenario_spec.id;
-        let range = picture::Framing::for_export(&Export::of(run, &link).unwrap()).unwrap().range;
+        let range = picture::Framing::for_export(&Export::of_shown(run, &link).unwrap()).unwrap().range;
         assert_eq!(range.last, run.story().decisive, "{id}");
         with_faults += usize::from(!run.scenario.faults.is_empty());
         if !run.scenario.faults.is_empty() && !range.contains(run.story().cause) {
@@ -192,7 +195,7 @@ fn a_diagram_may_be_as_long_in_chinese_as_in_english() {
 #[test]
 fn an_empty_range_is_rejected() {
     let (run, link) = made("1/2pc-all-yes?play=100us-200us");
-    let sentence = Export::of(&run, &link).err().expect("nothing happens there");
+    let sentence = Export::of_shown(&run, &link).err().expect("nothing happens there");
     assert!(sentence.en.contains("Nothing happens"));
 }
 

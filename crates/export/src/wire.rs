@@ -1,6 +1,6 @@
 //! The worker's export requests and responses. Pixels and files travel as the message's attachment.
 
-use crate::framed::ImageFrame;
+use crate::ImageFrame;
 use faultline_history::Reading;
 use faultline_scenario::link::BYTES_MAX;
 use faultline_text::Text;
@@ -27,24 +27,20 @@ pub struct Order {
 #[derive(Serialize, Deserialize)]
 pub enum Work {
     /// Export this link's run in the named format, with `address` embedded.
-    Write { link: String, form: String, address: String },
+    Write { link: String, form: String, address: String, frame: ImageFrame },
     /// Write the sprite sheet for a GIF of this link's run, whose footer shows `address`.
-    SpriteSheet { link: String, address: String },
+    SpriteSheet { link: String, address: String, frame: ImageFrame },
     /// Encode the attached pixels as a PNG, with `address` embedded.
     Picture { width: u32, height: u32, address: String },
     /// Encode a GIF from the attached pixels of its sprite sheet.
-    Gif { link: String, width: u32, height: u32, address: String, repeats: bool },
+    Gif { link: String, width: u32, height: u32, address: String, repeats: bool, frame: ImageFrame },
     /// Read the link embedded in the attached file.
     Read,
-    /// Check the history in this link, or else in the attached file. The result is a
+    /// Check the history in this link, or else in the attached file, whose fields and words `mapping` explains. The result is a
     /// [`history::Opened`](super::history::Opened). No other request is handled meanwhile.
-    Check { link: Option<String>, reading: Option<Reading> },
+    Check { link: Option<String>, reading: Option<Reading>, mapping: String },
     /// Cancel the current request.
     Stop,
-    /// Like `Judge` for the attached file, with the user's meanings for its fields and words.
-    JudgeMapped { reading: Option<Reading>, mapping: String },
-    /// Like `Write`, `Sheet` or `Film`, in this frame.
-    Framed { frame: ImageFrame, work: Box<Work> },
 }
 
 /// A response to an export request.

@@ -1,10 +1,11 @@
 //! A figure as its editor needs it: with the hidden rows, and with the edits that do not apply.
 
+use crate::ShownRun;
+use crate::edits::{Runs, single};
+use crate::outline::Unapplied;
+use crate::outline::sheet;
+use crate::outline::sheet::Sheet;
 use crate::pair::Arrangement;
-use faultline_scenario::figure_edits::{Runs, single};
-use faultline_scenario::outline::Unapplied;
-use faultline_scenario::outline::sheet::{self, Sheet};
-use faultline_scenario::run::Run;
 
 #[non_exhaustive]
 pub struct Draft {
@@ -14,13 +15,13 @@ pub struct Draft {
 }
 
 impl Draft {
-    pub fn of(run: &Run, other: Option<&Run>) -> Draft {
+    pub fn of(run: &ShownRun, other: Option<&ShownRun>) -> Draft {
         let mut draft = Draft::of_shown_edits(run, other);
         draft.unapplied.extend(withheld(run, other));
         draft
     }
 
-    fn of_shown_edits(run: &Run, other: Option<&Run>) -> Draft {
+    fn of_shown_edits(run: &ShownRun, other: Option<&ShownRun>) -> Draft {
         if run.is_empty() {
             return Draft { sheets: Vec::new(), unapplied: Vec::new() };
         }
@@ -38,7 +39,7 @@ impl Draft {
     }
 
     /// The same as those of [`Draft::of`], which is needed only if some edits are about the other run of a pair.
-    pub fn unapplied(run: &Run, other: Option<&Run>) -> Vec<Unapplied> {
+    pub fn unapplied(run: &ShownRun, other: Option<&ShownRun>) -> Vec<Unapplied> {
         let Some(figure) = run.figure_edits_beside(other) else { return Vec::new() };
         if figure.annotations().iter().flat_map(single).any(|edit| sheet::is_about_other_run(&edit)) {
             return Draft::of(run, other).unapplied;
@@ -47,7 +48,7 @@ impl Draft {
     }
 }
 
-fn withheld(own: &Run, other: Option<&Run>) -> impl Iterator<Item = Unapplied> {
+fn withheld(own: &ShownRun, other: Option<&ShownRun>) -> impl Iterator<Item = Unapplied> {
     let edits = own.stored_edits().map_or_else(Vec::new, |stored| stored.withheld(Runs { own, other }));
     edits.into_iter().map(Unapplied::of_other_run)
 }

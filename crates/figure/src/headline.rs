@@ -1,7 +1,7 @@
 //! What a slide or a revealed embed says about the latest row: its note, or else its label.
 
+use crate::outline::{Row, RowKind, titled};
 use crate::pair::Pair;
-use faultline_scenario::outline::{Row, RowKind, titled};
 use faultline_text::{Text, say};
 
 pub fn of_row(row: &Row) -> Text {

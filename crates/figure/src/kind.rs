@@ -1,7 +1,9 @@
 //! Which picture a link shows.
 
+use crate::ShownRun;
+use crate::resolved::counterpart;
+use crate::subject::suited_to;
 use faultline_scenario::link::{Link, Picture, REVEAL};
-use faultline_scenario::run::Run;
 
 /// What a link says about its picture.
 #[derive(Clone, Copy)]
@@ -20,8 +22,13 @@ impl Wanted {
         Wanted { named: link.diagram(), reveals, is_published: link.embed }
     }
 
+    /// `named` is the second run that the link names.
+    pub fn picture_beside(self, run: &ShownRun, named: Option<&ShownRun>) -> Picture {
+        self.picture(run, || named.is_some() || counterpart(run).is_some(), || suited_to(run))
+    }
+
     /// The last two are computed only if they matter, because each may take further runs.
-    pub fn picture(self, run: &Run, has_other: impl FnOnce() -> bool, usual: impl FnOnce() -> Picture) -> Picture {
+    pub fn picture(self, run: &ShownRun, has_other: impl FnOnce() -> bool, usual: impl FnOnce() -> Picture) -> Picture {
         if self.named == Some(Picture::Pair) && has_other() {
             return Picture::Pair;
         }

@@ -1,12 +1,14 @@
 //! Two runs as one figure: which is on the left, their titles, and their level rows.
 
+use crate::ShownRun;
+use crate::difference::Edit;
 use crate::names;
+use crate::omitted::{Omitted, omitted};
+use crate::outline::joint;
+use crate::outline::joint::{Joint, JointRows};
+use crate::outline::{Column, Ending, Line, Outline, Row, RowKind};
 use faultline_protocol::annotation::{Annotation, Extra};
-use faultline_scenario::edits::Edit;
-use faultline_scenario::omitted::{Omitted, omitted};
-use faultline_scenario::outline::joint::{self, Joint, JointRows};
-use faultline_scenario::outline::{Column, Ending, Line, Outline, Row, RowKind};
-use faultline_scenario::run::{PropertyVerdict, Run};
+use faultline_scenario::run::PropertyVerdict;
 use faultline_text::{Text, say};
 use std::ptr;
 use std::sync::Arc;
@@ -32,7 +34,7 @@ pub struct Pair<'a> {
 
 #[non_exhaustive]
 pub struct Side<'a> {
-    pub run: &'a Run,
+    pub run: &'a ShownRun,
     /// What only this run has: "After: Write with fencing tokens".
     pub title: Text,
     /// A note for each fault that was left out of this run. Every outlet shows them with the title.
@@ -51,7 +53,7 @@ pub(crate) struct Arrangement<'a> {
 
 impl<'a> Arrangement<'a> {
     /// The other run is on the left, unless it is of another protocol or shows how `run` could have passed.
-    pub fn of(run: &'a Run, other: &'a Run) -> Arrangement<'a> {
+    pub fn of(run: &'a ShownRun, other: &'a ShownRun) -> Arrangement<'a> {
         let other = other.unedited();
         let is_related = run.scenario.shares_names_with(&other.scenario) && !run.is_empty() && !other.is_empty();
         let is_origin = run.origin().is_some_and(|origin| ptr::eq(origin, other) || origin.scenario == other.scenario);
@@ -71,7 +73,7 @@ fn placed<T>(own: usize, ours: T, theirs: T) -> [T; 2] {
 }
 
 /// For each run, the notes on the faults that it went without.
-fn omissions(runs: [&Run; 2]) -> [Vec<Text>; 2] {
+fn omissions(runs: [&ShownRun; 2]) -> [Vec<Text>; 2] {
     [0, 1].map(|side| {
         let all = omitted(runs[side], runs[1 - side]);
         let shown = if all.len() > OMISSIONS_MAX { OMISSIONS_MAX - 1 } else { all.len() };
@@ -84,13 +86,13 @@ fn omissions(runs: [&Run; 2]) -> [Vec<Text>; 2] {
     })
 }
 
-fn fails(run: &Run) -> bool {
+fn fails(run: &ShownRun) -> bool {
     run.asked().is_some_and(PropertyVerdict::fails)
 }
 
 impl<'a> Pair<'a> {
     /// `outline` is that of `run`, with any rows that a host page narrates.
-    pub fn of(run: &'a Run, outline: &Outline, other: &'a Run) -> Pair<'a> {
+    pub fn of(run: &'a ShownRun, outline: &Outline, other: &'a ShownRun) -> Pair<'a> {
         let Arrangement { own, titles, joint } = Arrangement::of(run, other);
         let other = other.unedited();
         let runs = placed(own, run.unedited(), other);
@@ -129,7 +131,7 @@ impl<'a> Pair<'a> {
             limit_to_one_run(row);
         }
 
-        Pair { sides, own, lines, first_difference, has_band, edits: run.scenario.values.figure_edits().cloned() }
+        Pair { sides, own, lines, first_difference, has_band, edits: run.scenario.figure_edits.clone() }
     }
 
     /// The lines that are written only once if the sides are not level. They end where the rows differ, or where
@@ -164,7 +166,7 @@ impl<'a> Pair<'a> {
     }
 
     /// A side's run with the names that the user has given to its nodes. `None` if there are no edits.
-    pub fn renamed(&self, side: usize) -> Option<Run> {
+    pub fn renamed(&self, side: usize) -> Option<ShownRun> {
         if side != self.own && self.lines.is_empty() {
             return None;
         }

@@ -1,26 +1,26 @@
 //! Whether a catalogue scenario's question and answer still apply to a run that was changed.
 
+use crate::ShownRun;
+use crate::difference::carried_faults;
 use faultline_protocol::entry::SuggestedChange;
 use faultline_protocol::{Parameter, ScenarioSpec};
 use faultline_scenario::Scenario;
 use faultline_scenario::catalogue::{Listed, scenarios_of};
-use faultline_scenario::edits::carried_faults;
 use faultline_scenario::node_map::NodeMap;
 use faultline_scenario::notation::Notation;
-use faultline_scenario::run::Run;
 
 /// The scenario as it is written, if it has the run's protocol.
-fn written(spec: &ScenarioSpec, run: &Run) -> Option<Scenario> {
+fn written(spec: &ScenarioSpec, run: &ShownRun) -> Option<Scenario> {
     scenarios_of(run.scenario.protocol).find(|listed| listed.scenario_spec.id == spec.id).map(Listed::scenario)
 }
 
 /// Whether the run is the one that the answer was written for.
-pub(crate) fn is_answered(spec: &ScenarioSpec, run: &Run) -> bool {
+pub(crate) fn is_answered(spec: &ScenarioSpec, run: &ShownRun) -> bool {
     written(spec, run).is_some_and(|base| Scenario { version: run.scenario.version, ..base } == run.scenario)
 }
 
 /// Whether the only changes are added faults and suggested settings.
-pub fn is_extended(spec: &ScenarioSpec, run: &Run) -> bool {
+pub fn is_extended(spec: &ScenarioSpec, run: &ShownRun) -> bool {
     let now = &run.scenario;
     let Some(base) = written(spec, run) else { return false };
     if now.seed != base.seed || now.schedule.is_some() || base.faults.iter().any(|fault| !now.faults.contains(fault)) {
@@ -45,7 +45,7 @@ fn is_suggested(spec: &ScenarioSpec, parameter: &Parameter, now: &Scenario) -> b
 }
 
 /// Whether it repeats the scenario's faults under other settings or another seed.
-pub fn is_varied(spec: &ScenarioSpec, run: &Run) -> bool {
+pub fn is_varied(spec: &ScenarioSpec, run: &ShownRun) -> bool {
     let now = &run.scenario;
     let Some(base) = written(spec, run) else { return false };
     let has_same_settings =

@@ -1,23 +1,22 @@
 //! A link, resolved: everything about its figure that no outlet may decide for itself.
 
+use crate::ShownRun;
+use crate::difference::Edit;
 use crate::draft::Draft;
+use crate::edits::{Runs, caption_in, title_in};
 use crate::kind::Wanted;
+use crate::outline::Unapplied;
 use crate::pair::Pair;
-use crate::subject::suited_to;
 use crate::{names, question};
 use faultline_protocol::ScenarioSpec;
 use faultline_protocol::annotation::Figure;
-use faultline_scenario::edits::Edit;
-use faultline_scenario::figure_edits::{Runs, caption_in, title_in};
 use faultline_scenario::link::{Link, Picture};
-use faultline_scenario::outline::Unapplied;
-use faultline_scenario::run::Run;
 use faultline_scenario::side_by_side::carry;
 use faultline_text::Text;
 
 /// What a link shows. It is immutable, and a pure function of the link.
 pub struct Resolved<'a> {
-    run: &'a Run,
+    run: &'a ShownRun,
     entry: Option<&'static ScenarioSpec>,
     picture: Picture,
     /// The second run that the link names.
@@ -25,59 +24,60 @@ pub struct Resolved<'a> {
 }
 
 enum Named<'a> {
-    Simulated(Box<Run>),
-    Given(&'a Run),
+    Simulated(Box<ShownRun>),
+    Given(&'a ShownRun),
 }
 
-/// The run that a link names for its pair, if it shows one. Without it, a pair has the [counterpart](Run::counterpart).
-pub fn named_run(link: &Link, run: &Run) -> Option<Run> {
+/// The run that a link names for its pair, if it shows one. Without it, a pair has the [counterpart](ShownRun::counterpart).
+pub fn named_run(link: &Link, run: &ShownRun) -> Option<ShownRun> {
     if link.diagram() != Some(Picture::Pair) {
         return None;
     }
     if let Some(beside) = &link.beside {
-        return Some(Run::of(beside.clone()));
+        return Some(ShownRun::of(beside.clone()));
     }
 
     // A sandbox's clicks mean nothing to another protocol.
     let protocol = link.compare.first()?;
-    if run.scenario.values.is_sandbox() { None } else { Some(Run::of(carry(run, *protocol).scenario)) }
+    if run.scenario.values.is_sandbox() { None } else { Some(ShownRun::of(carry(run, *protocol).scenario)) }
 }
 
 /// A sandbox has no workload of its own that another run could repeat.
-fn counterpart(run: &Run) -> Option<&Run> {
+pub(crate) fn counterpart(run: &ShownRun) -> Option<&ShownRun> {
     if run.scenario.values.is_sandbox() { None } else { run.counterpart() }
 }
 
 impl<'a> Resolved<'a> {
     /// `run` is that of the link's scenario.
-    pub fn of(link: &Link, run: &'a Run) -> Resolved<'a> {
+    pub fn of(link: &Link, run: &'a ShownRun) -> Resolved<'a> {
         Resolved::wanting(Wanted::of(link), link, run)
     }
 
     /// The same for a file. See [`Wanted::is_published`].
-    pub fn exported(link: &Link, run: &'a Run) -> Resolved<'a> {
+    pub fn exported(link: &Link, run: &'a ShownRun) -> Resolved<'a> {
         Resolved::wanting(Wanted { is_published: true, ..Wanted::of(link) }, link, run)
     }
 
-    fn wanting(wanted: Wanted, link: &Link, run: &'a Run) -> Resolved<'a> {
-        let named = named_run(link, run).map(|named| Named::Simulated(Box::new(named)));
-        let picture = wanted.picture(run, || named.is_some() || counterpart(run).is_some(), || suited_to(run));
+    fn wanting(wanted: Wanted, link: &Link, run: &'a ShownRun) -> Resolved<'a> {
+        let named = named_run(link, run);
+        let picture = wanted.picture_beside(run, named.as_ref());
+        let named = named.map(|named| Named::Simulated(Box::new(named)));
         Resolved { run, entry: link.scenario_spec, picture, named }
     }
 
     /// For the page, which keeps the parts of a link apart and has simulated both runs. `picture` is from [`Wanted`].
     pub fn of_parts(
-        run: &'a Run,
+        run: &'a ShownRun,
         entry: Option<&'static ScenarioSpec>,
         picture: Picture,
-        named: Option<&'a Run>,
+        named: Option<&'a ShownRun>,
     ) -> Resolved<'a> {
         let named = if picture == Picture::Pair { named.map(Named::Given) } else { None };
         Resolved { run, entry, picture, named }
     }
 
     /// The link's own run, with the user's edits.
-    pub fn run(&self) -> &'a Run {
+    pub fn run(&self) -> &'a ShownRun {
         self.run
     }
 
@@ -86,7 +86,7 @@ impl<'a> Resolved<'a> {
     }
 
     /// The run beside it. Only a pair has one.
-    pub fn other(&self) -> Option<&Run> {
+    pub fn other(&self) -> Option<&ShownRun> {
         match &self.named {
             _ if self.picture != Picture::Pair => None,
             Some(Named::Simulated(run)) => Some(run),
@@ -106,7 +106,7 @@ impl<'a> Resolved<'a> {
     /// The user's edits that it shows, if its link has any.
     pub fn edits(&self) -> Option<Figure> {
         // The condition keeps the code of edits out of the page's initial load.
-        self.run.scenario.values.figure_edits()?;
+        self.run.scenario.figure_edits.as_ref()?;
         self.run.figure_edits_beside(self.other())
     }
 

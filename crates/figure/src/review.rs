@@ -4,12 +4,12 @@
 //! "Redis lock", so the figure's author decides.
 
 use crate::Resolved;
+use crate::ShownRun;
 use crate::draft::Draft;
+use crate::outline::sheet::{Handle, Sheet};
+use crate::outline::{Row, RowKind};
 use faultline_protocol::annotation::Annotation;
 use faultline_scenario::link::Picture;
-use faultline_scenario::outline::sheet::{Handle, Sheet};
-use faultline_scenario::outline::{Row, RowKind};
-use faultline_scenario::run::Run;
 use faultline_text::{Language, Text};
 
 #[derive(Clone, Debug, PartialEq)]
@@ -41,7 +41,7 @@ pub fn old_names(figure: &Resolved, draft: Option<&Draft>, language: Language) -
 }
 
 struct List<'a> {
-    run: &'a Run,
+    run: &'a ShownRun,
     language: Language,
     found: Vec<OldName>,
 }

@@ -1,18 +1,18 @@
 //! What a run is about besides its messages, and whether that answers its question better than they do.
 
+use crate::ShownRun;
+use crate::measures::LOAD_EVENTS_MIN;
 use faultline_check::chart::{Chart, Shape};
 use faultline_protocol::ShownBy;
 use faultline_protocol::annotation::Show;
-use faultline_scenario::figures::LOAD_EVENTS_MIN;
 use faultline_scenario::link::Picture;
-use faultline_scenario::run::Run;
 use faultline_sim::show::{ConditionKind, LockState, Panel};
 use faultline_sim::trace::StretchKind;
 
 const CHARTS_MAX: usize = 3;
 
 /// The picture that answers a run's question best. Messages explain nothing about load or the placement of keys.
-pub fn suited_to(run: &Run) -> Picture {
+pub fn suited_to(run: &ShownRun) -> Picture {
     if let Some(show) = run.outline().annotations().show {
         return if show == Show::Subject { Picture::Subject } else { Picture::Steps };
     }
@@ -33,7 +33,7 @@ fn tells_all(panel: &Panel) -> bool {
 }
 
 /// Whether its charts are its subject.
-pub fn shows_charts(run: &Run) -> bool {
+pub fn shows_charts(run: &ShownRun) -> bool {
     if let Some(origin) = run.origin() {
         return shows_charts(origin) && run.has_charts();
     }
@@ -44,7 +44,7 @@ pub fn shows_charts(run: &Run) -> bool {
 }
 
 /// Whether a run is long enough to have rates. If it corrupts data, the few messages that do so matter more.
-fn is_about_load(run: &Run) -> bool {
+fn is_about_load(run: &ShownRun) -> bool {
     let corrupts = run.story().note.is_some()
         && run.asked().is_some_and(|asked| !run.scenario.protocol.service_properties().contains(&asked.property.id));
     if !run.has_charts() || run.len() < LOAD_EVENTS_MIN || corrupts {
@@ -54,7 +54,7 @@ fn is_about_load(run: &Run) -> bool {
 }
 
 /// The charts of the run's origin, or those that its scenario names, or else the first that show anything.
-pub fn charts(run: &Run) -> Vec<Chart> {
+pub fn charts(run: &ShownRun) -> Vec<Chart> {
     let all = run.charts();
     match (run.origin(), &run.outline().annotations().charts) {
         (Some(origin), _) => {
@@ -98,7 +98,7 @@ pub enum Kind {
 
 impl Kind {
     /// The panel of a run, if it has one.
-    pub fn of(run: &Run) -> Option<Kind> {
+    pub fn of(run: &ShownRun) -> Option<Kind> {
         // By then every node has started, and the first holder of a lock has its place in the queue.
         let started = (run.topology.nodes.len() as u32).min(run.len().checked_sub(1)?);
         let first_hold = run.trace.stretches.iter().find(
@@ -120,7 +120,7 @@ impl Kind {
 }
 
 /// Whether a panel adds little to the cards, so that a small picture does without it.
-pub fn is_optional(kind: Kind, run: &Run) -> bool {
+pub fn is_optional(kind: Kind, run: &ShownRun) -> bool {
     let scenario = &run.scenario;
     let is_about_waiting =
         scenario.about.as_ref().is_some_and(|about| scenario.protocol.shown_by(about.property) == ShownBy::Queue);

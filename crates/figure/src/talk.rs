@@ -4,12 +4,12 @@
 //! `?` and `&`. An invalid scene keeps its position and shows its error.
 
 use crate::Resolved;
+use crate::ShownRun;
 use faultline_link::parsing::{InputSlice, Read};
 use faultline_link::{Address, Route};
 use faultline_link::{Theme, VERSION};
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::{BYTES_MAX, Link, Picture};
-use faultline_scenario::run::Run;
 use faultline_text::{Language, Text, say};
 use std::fmt;
 
@@ -74,7 +74,7 @@ impl Scene {
     /// The title of its figure. It simulates the run.
     pub fn name(&self, _: Catalogue) -> Text {
         match &self.link {
-            Ok(link) => Resolved::of(link, &Run::of(link.scenario.clone())).title(),
+            Ok(link) => Resolved::of(link, &ShownRun::of(link.scenario.clone())).title(),
             Err(_) => {
                 let text = &self.text;
                 say!("{text}", "{text}")

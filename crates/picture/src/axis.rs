@@ -9,7 +9,7 @@
 mod framing;
 
 use super::repeat::Repeat;
-use faultline_scenario::run::Run;
+use faultline_figure::ShownRun;
 use faultline_sim::sorted::sort_by;
 use faultline_sim::time::{Instant, Span};
 use faultline_sim::trace::{Ending, MessageIndex};
@@ -88,12 +88,12 @@ impl Axis {
     }
 
     /// The axis of one run. On the folded scale, a periodic tail is collapsed.
-    pub fn of(run: &Run, scale: Scale) -> Axis {
+    pub fn of(run: &ShownRun, scale: Scale) -> Axis {
         Axis::shared(&[run], scale)
     }
 
     /// One axis with the stations of several runs, for comparing them.
-    pub fn shared(runs: &[&Run], scale: Scale) -> Axis {
+    pub fn shared(runs: &[&ShownRun], scale: Scale) -> Axis {
         let unit = runs.iter().map(|run| run.topology.base_latency).min().unwrap_or(Span::millis(1));
         // A periodic tail is collapsed only for a single run: another one may have events there.
         let repeat = match (scale, runs) {
@@ -125,7 +125,7 @@ impl Axis {
     }
 
     /// This axis, extended by another run's later stations. Existing ones don't move.
-    pub fn extended(&self, run: &Run) -> Axis {
+    pub fn extended(&self, run: &ShownRun) -> Axis {
         let mut axis = self.clone();
         if axis.repeat.is_none() {
             for instant in instants_of(run, self.scale) {
@@ -225,7 +225,7 @@ impl Axis {
 
     /// Whether a message has no arrow of its own: the story folds it, or it is sent in a stretch that is left out. One that
     /// spans the whole stretch is drawn.
-    pub fn folds(&self, run: &Run, index: MessageIndex) -> bool {
+    pub fn folds(&self, run: &ShownRun, index: MessageIndex) -> bool {
         let message = run.trace.message(index);
         let at = |step: &u32| run.trace.steps[*step as usize].at;
         if run.story().is_folded(index) {
@@ -263,7 +263,7 @@ impl Axis {
 }
 
 /// A run's stations in ascending order, with its horizon if it was still going on there.
-fn instants_of(run: &Run, scale: Scale) -> Vec<Instant> {
+fn instants_of(run: &ShownRun, scale: Scale) -> Vec<Instant> {
     let trace = &run.trace;
     let story = run.story();
     let at = |step: &u32| trace.steps[*step as usize].at;

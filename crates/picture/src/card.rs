@@ -5,8 +5,8 @@ use crate::flow::Area;
 use crate::flow::cards::Badge;
 use crate::path::Path;
 use crate::svg::{self, Style};
+use faultline_figure::ownership::Colour;
 use faultline_protocol::card::Icon;
-use faultline_scenario::ownership::Colour;
 use faultline_text::Language;
 
 /// The width of a shape without its name.

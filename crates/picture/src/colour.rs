@@ -1,6 +1,6 @@
 //! The classes that paint a mark in its owner's colour. They outrank the mark's other classes.
 
-use faultline_scenario::ownership::Colour;
+use faultline_figure::ownership::Colour;
 
 pub(crate) fn filled(class: &str, colour: Option<Colour>) -> String {
     painted(class, "fill", colour)

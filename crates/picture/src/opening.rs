@@ -3,28 +3,28 @@
 use super::flow::{Flow, FlowLayout, Layout, Orientation};
 use super::path::written;
 use super::{Axis, Scale};
-use faultline_scenario::run::Run;
+use faultline_figure::ShownRun;
 use faultline_text::Language;
 
 /// The timeline's resting frame, in a picture of this width and height. It needs the page's style sheet.
-pub fn opening(run: &Run, language: Language, orientation: Orientation, size: (f64, f64)) -> String {
+pub fn opening(run: &ShownRun, language: Language, orientation: Orientation, size: (f64, f64)) -> String {
     let (axis, layout) = lay_out(run, orientation, size);
     draw(run, &axis, &layout, language)
 }
 
 /// The same with the faults that lead to a failure in view.
-pub fn opening_with_faults(run: &Run, language: Language, orientation: Orientation, size: (f64, f64)) -> String {
+pub fn opening_with_faults(run: &ShownRun, language: Language, orientation: Orientation, size: (f64, f64)) -> String {
     let (axis, layout) = lay_out(run, orientation, size);
     draw(run, &layout.resting_axis(run, &axis).unwrap_or(axis), &layout, language)
 }
 
-fn lay_out(run: &Run, orientation: Orientation, size: (f64, f64)) -> (Axis, Layout) {
+fn lay_out(run: &ShownRun, orientation: Orientation, size: (f64, f64)) -> (Axis, Layout) {
     let axis = Axis::of(run, Scale::Folded);
     let layout = Layout::fit(run, &axis, &Flow::of(run, &axis), orientation, size, 1.0);
     (axis, layout)
 }
 
-fn draw(run: &Run, axis: &Axis, layout: &Layout, language: Language) -> String {
+fn draw(run: &ShownRun, axis: &Axis, layout: &Layout, language: Language) -> String {
     let flow_layout = FlowLayout { run, axis, flow: &Flow::of(run, axis), geometry: layout.geometry, language };
     let scene = run.scene(run.story().decisive);
     let layers = layout.still(&flow_layout, layout.camera.start(axis.px(scene.at)), &scene);

@@ -2,7 +2,7 @@
 //! read.
 
 use super::text_metrics::is_han;
-use faultline_scenario::run::Run;
+use faultline_figure::ShownRun;
 use faultline_sim::trace::EventIndex;
 
 /// The playhead's normal speed, in pixels along the axis.
@@ -23,7 +23,7 @@ pub fn reading_ms(sentence: &str) -> f64 {
 }
 
 /// How long playback pauses at a key step with this sentence, in milliseconds. A run with very many steps speeds up.
-pub fn rest_ms(run: &Run, event: EventIndex, sentence: &str) -> f64 {
+pub fn rest_ms(run: &ShownRun, event: EventIndex, sentence: &str) -> f64 {
     /// How many steps get their full reading time.
     const UNHURRIED_STEPS: usize = 12;
     /// The sentence stays while the playhead moves on, so a long one needs no longer pause.
@@ -33,6 +33,6 @@ pub fn rest_ms(run: &Run, event: EventIndex, sentence: &str) -> f64 {
 }
 
 /// The first event after `after` at which playback pauses.
-pub fn next_rest(run: &Run, after: EventIndex) -> Option<EventIndex> {
+pub fn next_rest(run: &ShownRun, after: EventIndex) -> Option<EventIndex> {
     run.story().next_step(after)
 }

@@ -1,7 +1,7 @@
 //! Detection of periodic intervals, such as a blocked participant that polls every second. The axis collapses one, at
 //! the end of a run or between two key events.
 
-use faultline_scenario::run::Run;
+use faultline_figure::ShownRun;
 use faultline_sim::time::{Instant, Span};
 use faultline_sim::trace::{Ending, NodeId, StepIndex, StepKind, Trace};
 
@@ -45,7 +45,7 @@ impl Repeat {
     }
 
     /// The periodic part, if any, of the longest interval between two key events.
-    pub fn between(run: &Run) -> Option<Repeat> {
+    pub fn between(run: &ShownRun) -> Option<Repeat> {
         let trace = &run.trace;
         let at = |event| trace.event(event).at;
         let stretches = run.key_events.windows(2).map(|key_events| (key_events[0].event, key_events[1].event));

@@ -4,8 +4,8 @@ mod causes;
 
 pub use causes::{Cause, Causes};
 
+use faultline_figure::ShownRun;
 use faultline_protocol::Protocol;
-use faultline_scenario::run::Run;
 use faultline_scenario::words::{exactly, span};
 use faultline_sim::fault::Fault;
 use faultline_sim::payload::Subject;
@@ -69,7 +69,7 @@ impl Filter {
 
 /// The table of one run in one language. Rows are formatted on demand.
 pub struct Table<'a> {
-    run: &'a Run,
+    run: &'a ShownRun,
     language: Language,
     labels: SortedMap<&'static str, &'a str>,
     /// Indexed by node.
@@ -78,17 +78,17 @@ pub struct Table<'a> {
 
 impl<'a> Table<'a> {
     /// A table for readers, which calls nodes by their display names.
-    pub fn of(run: &'a Run, language: Language) -> Table<'a> {
+    pub fn of(run: &'a ShownRun, language: Language) -> Table<'a> {
         let name = |index: usize| run.topology.display_name(NodeId(index as u8)).in_language(language).to_owned();
         Table::with_names(run, language, (0..run.topology.nodes.len()).map(name).collect())
     }
 
     /// A table for tools, which calls nodes by their IDs.
-    pub fn with_ids(run: &'a Run, language: Language) -> Table<'a> {
+    pub fn with_ids(run: &'a ShownRun, language: Language) -> Table<'a> {
         Table::with_names(run, language, run.topology.nodes.iter().map(|node| node.name.to_owned()).collect())
     }
 
-    fn with_names(run: &'a Run, language: Language, names: Vec<String>) -> Table<'a> {
+    fn with_names(run: &'a ShownRun, language: Language, names: Vec<String>) -> Table<'a> {
         let terms = run.scenario.protocol.terms().iter();
         let labels = terms.map(|term| (term.kind, term.label.in_language(language))).collect();
         Table { run, language, labels, names }

@@ -3,7 +3,7 @@
 use crate::flow::{FlowLayout, Layout};
 use crate::svg::{self, ColourScheme, Extras, View};
 use crate::{Axis, Flow, Orientation, Scale, Target, pace};
-use faultline_scenario::run::Run;
+use faultline_figure::ShownRun;
 use faultline_scenario::{Scenario, program};
 use faultline_text::Language;
 use std::iter;
@@ -29,8 +29,8 @@ def charged_once():
     return bank.charges <= 1
 "#;
 
-fn run() -> Run {
-    Run::of(Scenario::of(program::compile(DOUBLE_CHARGE).unwrap()))
+fn run() -> ShownRun {
+    ShownRun::of(Scenario::of(program::compile(DOUBLE_CHARGE).unwrap()))
 }
 
 /// Visits the resting frame and its range of the axis, on a phone and on a desktop, in both languages.

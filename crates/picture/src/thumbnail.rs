@@ -5,7 +5,7 @@ use super::flow::lanes::Orientation;
 use super::flow::marks::{Arrow, Shape};
 use super::flow::{Flow, Geometry};
 use super::path::Path;
-use faultline_scenario::run::Run;
+use faultline_figure::ShownRun;
 use faultline_sim::payload::Tone;
 use faultline_sim::show::ConditionKind;
 use faultline_sim::sorted::sort_by;
@@ -39,7 +39,7 @@ pub struct Thumbnail {
 
 impl Thumbnail {
     /// The picture of a run.
-    pub fn of(run: &Run) -> Thumbnail {
+    pub fn of(run: &ShownRun) -> Thumbnail {
         let axis = Axis::of(run, Scale::Folded);
         let flow = Flow::of(run, &axis);
         let lanes = run.topology.nodes.len();
@@ -115,7 +115,7 @@ impl Thumbnail {
 }
 
 /// Each node's waiting periods, in pixels along the axis. Those less than a thumbnail pixel apart are merged.
-fn waits(run: &Run, axis: &Axis, scale: f64) -> Vec<(NodeId, f64, f64)> {
+fn waits(run: &ShownRun, axis: &Axis, scale: f64) -> Vec<(NodeId, f64, f64)> {
     let trace = &run.trace;
     let every = trace.stretches.len().div_ceil(STRETCHES_MAX).max(1);
     let mut waits: Vec<(NodeId, f64, f64)> = Vec::new();

@@ -6,7 +6,6 @@ use faultline_sim::time::Span;
 use faultline_text::Text;
 use faultline_text::say;
 use std::fmt;
-use std::sync::Arc;
 
 /// The schema of one parameter.
 pub struct Parameter {
@@ -137,26 +136,16 @@ impl Parameter {
 }
 
 /// The values of all of a protocol's parameters.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Values {
     by_key: SortedMap<&'static str, Value>,
     is_sandbox: bool,
-    figure_edits: Option<Arc<str>>,
 }
-
-/// The figure's edits do not affect a run, so they are ignored.
-impl PartialEq for Values {
-    fn eq(&self, other: &Values) -> bool {
-        self.by_key == other.by_key && self.is_sandbox == other.is_sandbox
-    }
-}
-
-impl Eq for Values {}
 
 impl Values {
     pub fn defaults(parameters: &'static [Parameter]) -> Values {
         let by_key = map_of(parameters.iter().map(|parameter| (parameter.key, parameter.default())));
-        Values { by_key, is_sandbox: false, figure_edits: None }
+        Values { by_key, is_sandbox: false }
     }
 
     /// The same values for a [sandbox](crate::sandbox), whose operations replace the protocol's workload. This is not a
@@ -168,16 +157,6 @@ impl Values {
 
     pub fn is_sandbox(&self) -> bool {
         self.is_sandbox
-    }
-
-    /// The user's [figure](crate::annotation), as a link encodes it. It is here because a scenario and a link are released
-    /// types, which cannot gain a field.
-    pub fn figure_edits(&self) -> Option<&Arc<str>> {
-        self.figure_edits.as_ref()
-    }
-
-    pub fn set_figure_edits(&mut self, encoded: Option<Arc<str>>) {
-        self.figure_edits = encoded;
     }
 
     pub fn set(&mut self, key: &'static str, value: Value) {

@@ -10,7 +10,7 @@ use faultline_text::{Text, say};
 use std::mem::discriminant;
 
 /// What the keys begin with. No parameter's key has a dot, so none can collide.
-pub(crate) const PREFIX: &str = "assume.";
+pub const PREFIX: &str = "assume.";
 const KEYS: [&str; 8] = ["faults", "stops", "reliable", "max-pause", "max-delay", "max-downtime", "clocks", "also"];
 const NONE: &str = "none";
 /// The limit of the fault counts, as in a program's `assume`.
@@ -84,7 +84,7 @@ impl Assumed {
         }
     }
 
-    pub(crate) fn read(key: InputSlice, value: InputSlice, scenario: &Scenario, topology: &Topology) -> Read<Assumed> {
+    pub fn read(key: InputSlice, value: InputSlice, scenario: &Scenario, topology: &Topology) -> Read<Assumed> {
         let nodes: Vec<&str> = topology.nodes.iter().map(|node| node.name).collect();
         let faults = excludable(scenario);
         Ok(match key.after(PREFIX.len()).text() {
@@ -107,7 +107,7 @@ impl Assumed {
     }
 
     /// As `key=value`, without the nodes and faults that no longer exist.
-    pub(crate) fn write(&self, scenario: &Scenario, topology: &Topology) -> String {
+    pub fn write(&self, scenario: &Scenario, topology: &Topology) -> String {
         let (key, value) = match self {
             Assumed::Faults(faults) => ("faults", faults.to_string()),
             Assumed::Stops(stops) => ("stops", stops.to_string()),

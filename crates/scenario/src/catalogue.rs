@@ -120,7 +120,7 @@ impl Scenario {
         self.protocol.sandboxes().iter().find(|sandbox| sandbox.spec.id == origin.scenario_spec.id)
     }
 
-    pub(crate) fn parsed(&self, settings: &[(&'static str, &str)]) -> Vec<(&'static str, Value)> {
+    pub fn parsed(&self, settings: &[(&'static str, &str)]) -> Vec<(&'static str, Value)> {
         let mut values = Vec::new();
         for &(key, text) in settings {
             if let Some(parameter) = self.protocol.parameters().iter().find(|parameter| parameter.key == key)
@@ -138,7 +138,7 @@ impl Scenario {
     }
 
     /// The catalogue scenario that this one is, however the user arrived at it and however long it runs.
-    pub(crate) fn listed(&self) -> Option<Listed> {
+    pub fn listed(&self) -> Option<Listed> {
         let about = self.about.as_ref()?.property;
         self.origin.into_iter().chain(scenarios_of(self.protocol)).find(|listed| {
             listed.scenario_spec.about == about

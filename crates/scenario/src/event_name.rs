@@ -6,7 +6,7 @@ use faultline_sim::payload::Subject;
 use faultline_sim::trace::{EventIndex, StepKind};
 
 /// A name without its ` #3`, and how many matches that skips.
-pub(crate) fn numbered(name: &str) -> Option<(&str, usize)> {
+pub fn numbered(name: &str) -> Option<(&str, usize)> {
     match name.rsplit_once(" #") {
         Some((name, nth)) => Some((name, nth.parse::<usize>().ok()?.checked_sub(1)?)),
         None => Some((name, 0)),

@@ -12,50 +12,32 @@
 //! | [`notation`], [`program`] | faults as text, and the scenarios of users' programs |
 //! | [`assumptions`], [`window`] | which faults lie beyond the assumptions, and how long a run must last |
 //! | [`narration`], [`words`] | a sentence for each event, and descriptions of faults and messages |
-//! | [`story`] | a run's bands, arrows, key steps and decisive event |
-//! | [`outline`] | the few rows that tell what happened, which diagrams and the terminal show |
-//! | [`figure_edits`] | a user's changes to those rows, which never change the run |
-//! | [`edits`], [`omitted`] | what distinguishes two runs, and the faults that one of them went without |
-//! | [`live`], [`next`] | a run as it plays, and the events that can happen next |
+//! | [`side_by_side`], [`next`] | the same faults under another protocol, and the events that can happen next |
 //!
-//! `faultline-figure` decides which picture a link shows, and `faultline-picture` draws it.
+//! `faultline-figure` decides what to show of a run, and `faultline-picture` draws it.
 
 pub mod assumed;
 pub mod assumptions;
 pub mod catalogue;
 pub mod durations;
-pub mod edits;
-mod event_name;
-pub mod figure_edits;
-pub mod figures;
+pub mod event_name;
 #[cfg(test)]
 pub(crate) mod fixture;
 pub mod key_event;
 pub mod link;
-pub mod live;
-pub mod load;
-mod mentions;
 pub mod monitors;
-mod naming;
 pub mod narration;
-mod neighbours;
 pub mod next;
 pub mod node_map;
 pub mod notation;
-pub mod omitted;
-pub mod outline;
-pub mod ownership;
 pub mod program;
 pub mod replay;
 pub mod run;
 pub mod settings;
 pub mod side_by_side;
 pub mod sql;
-pub mod story;
-pub mod suggested;
 pub mod transcript;
 pub mod untriggered;
-mod variants;
 pub mod window;
 pub mod wire;
 pub mod words;
@@ -70,6 +52,7 @@ use faultline_text::Text;
 use faultline_text::say;
 use node_map::NodeMap;
 use std::fmt;
+use std::sync::Arc;
 
 /// The complete input of a run. Equal scenarios give identical runs.
 #[derive(Clone)]
@@ -90,6 +73,8 @@ pub struct Scenario {
     pub assumed: Vec<assumed::Assumed>,
     /// The catalogue scenario that this one was edited from, which tells what a fix has changed. It does not affect the run.
     pub origin: Option<Listed>,
+    /// The user's edits of its figure, as a link encodes them. They follow it through every change, and no run reads them.
+    pub figure_edits: Option<Arc<str>>,
 }
 
 /// The headline property of a catalogue scenario or a link.
@@ -128,6 +113,7 @@ impl Scenario {
             about: None,
             assumed: Vec::new(),
             origin: None,
+            figure_edits: None,
         }
     }
 

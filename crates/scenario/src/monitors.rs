@@ -1,7 +1,6 @@
 //! Property checking for one run: feeds each step to the monitors and computes the final verdicts.
 
 use super::Scenario;
-use super::naming::Names;
 use super::run::{PropertyVerdict, Run};
 use faultline_check::{Monitor, MonitorOutput, Property, PropertyKind, Verdict, View};
 use faultline_protocol::Protocol;
@@ -47,13 +46,13 @@ pub struct RunMonitors {
     monitored: Vec<Monitored>,
     witnessed: Vec<(NodeId, Condition)>,
     /// The scenario's horizon.
-    pub(super) until: Instant,
+    pub until: Instant,
     /// When the state of any property last changed.
-    pub(super) last_change: Instant,
+    pub last_change: Instant,
     /// The limit of the interpreter that has ended the run.
     limit: Option<Text>,
     /// For the reasons of failures.
-    names: Names,
+    names: Vec<(NodeId, Text)>,
 }
 
 impl RunMonitors {
@@ -71,11 +70,11 @@ impl RunMonitors {
             until: Instant::START + scenario.until,
             last_change: Instant::START,
             limit: None,
-            names: Names::new(),
+            names: Vec::new(),
         }
     }
 
-    pub(super) fn has_pending(&self) -> bool {
+    pub fn has_pending(&self) -> bool {
         self.monitored.iter().any(|monitored| matches!(monitored.state, State::Pending(_)))
     }
 
@@ -149,7 +148,7 @@ impl Watcher for RunMonitors {
 
 /// A run's verdicts with the names of its topology in their reasons. It checks the run again, up to its last failure.
 /// A run that was made in the worker cannot be replayed, and keeps its reasons.
-pub(crate) fn reworded(run: &Run) -> Vec<PropertyVerdict> {
+pub fn reworded(run: &Run) -> Vec<PropertyVerdict> {
     let mut verdicts = run.verdicts.clone();
     let Some(last) = verdicts.iter().filter_map(|result| failing_event(run, result)).max() else { return verdicts };
     let Some(mut driver) = run.replay() else { return verdicts };

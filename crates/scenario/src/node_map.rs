@@ -47,7 +47,7 @@ impl NodeMap<'_> {
         Some(fault)
     }
 
-    pub(crate) fn action(&self, action: &Scheduled) -> Option<Scheduled> {
+    pub fn action(&self, action: &Scheduled) -> Option<Scheduled> {
         Some(match *action {
             Scheduled::Arrives(name) => Scheduled::Arrives(self.message(name)?),
             Scheduled::Fires { node, kind, subject } => Scheduled::Fires { node: self.node(node)?, kind, subject },

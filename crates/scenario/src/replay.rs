@@ -15,14 +15,14 @@ pub struct Replay(Option<Driver>);
 
 impl Replay {
     /// The state that the last replay has reached.
-    pub(super) fn driver(&self) -> Option<&Driver> {
+    pub fn driver(&self) -> Option<&Driver> {
         self.0.as_ref()
     }
 }
 
 impl Run {
     /// The simulator just after an event and its effects; `None` if the run was made in the worker.
-    pub(super) fn driver_after(&self, event: EventIndex) -> Option<Driver> {
+    pub fn driver_after(&self, event: EventIndex) -> Option<Driver> {
         let end = self.end_of(event);
         let nearest = self.snapshots.partition_point(|driver| driver.steps() <= end).checked_sub(1)?;
         let mut driver = self.snapshots[nearest].clone();
@@ -44,7 +44,7 @@ impl Run {
     }
 
     /// Replays to the end of an event, and looks at it. `None` for a run that was made in the worker.
-    pub(super) fn inspect<T>(
+    pub fn inspect<T>(
         &self,
         replay: &mut Replay,
         event: EventIndex,
@@ -59,7 +59,7 @@ impl Run {
     }
 
     /// Advances `driver`, which is just before `event`, past it and looks at it.
-    pub(super) fn replay_event<T>(
+    pub fn replay_event<T>(
         &self,
         driver: &mut Driver,
         event: EventIndex,
@@ -71,7 +71,7 @@ impl Run {
         look(&self.context(event, &before, driver.nodes()), driver.world())
     }
 
-    pub(super) fn context<'a>(
+    pub fn context<'a>(
         &'a self,
         event: EventIndex,
         before: &'a [Arc<dyn Node>],

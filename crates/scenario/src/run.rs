@@ -1,17 +1,11 @@
 //! A finished run: its trace, verdicts, key events and digest, with snapshots for seeking.
 
 use super::Scenario;
-use super::figure_edits::{self, Edited};
 use super::key_event::{KeyEvent, key_events};
 use super::monitors::RunMonitors;
-use super::naming::Naming;
-use super::neighbours::Neighbours;
-use super::outline::Outline;
 use super::replay::Replay;
-use super::story::Story;
 use faultline_check::chart::{self, Chart};
 use faultline_check::{Finished, Measure, Property, Verdict};
-use faultline_protocol::annotation::Figure;
 use faultline_protocol::card::Card;
 use faultline_protocol::{self as protocols, Reading};
 use faultline_sim::clock::Clock;
@@ -24,7 +18,6 @@ use faultline_sim::trace::{Ending, EventIndex, NodeId, Trace};
 use faultline_sim::world::World;
 use faultline_text::Text;
 use serde::{Deserialize, Serialize};
-use std::sync::{Arc, Mutex, OnceLock};
 
 /// The initial snapshot interval. Any event can be replayed from the nearest snapshot within one frame.
 pub const SNAPSHOT_EVERY_EVENTS: u32 = 64;
@@ -34,6 +27,7 @@ pub const SNAPSHOT_EVERY_EVENTS: u32 = 64;
 const SNAPSHOTS_MAX: usize = 48;
 
 /// A scenario and the results of simulating it.
+#[derive(Clone)]
 pub struct Run {
     pub scenario: Scenario,
     pub topology: Topology,
@@ -45,24 +39,16 @@ pub struct Run {
     pub key_events: Vec<KeyEvent>,
     pub digest: Digest,
     /// Evenly spaced snapshots. Empty if the run was made in the worker, which then computes the scenes.
-    pub(super) snapshots: Vec<Driver>,
+    pub snapshots: Vec<Driver>,
     /// Present if the run was made in the worker.
-    pub(super) precomputed: Option<Precomputed>,
-    /// Derived when a picture first asks for it: searches never do.
-    pub(super) story: OnceLock<Story>,
-    pub(super) outline: OnceLock<Outline>,
-    pub(super) neighbours: Neighbours,
-    /// The latest names that it has had. Its copies share them.
-    pub(super) naming: Arc<Mutex<Option<Arc<Naming>>>>,
-    /// Present if the user has edited its figure.
-    pub(super) edited: Option<Box<Edited>>,
+    pub precomputed: Option<Precomputed>,
 }
 
 type CardsAndPanels<'a> = dyn Fn(&protocols::EventContext, &World) -> (Vec<Card>, Vec<Panel>) + 'a;
 
 /// Results that need the message payloads, which the worker does not send to the page.
 #[derive(Clone, Serialize, Deserialize)]
-pub(super) struct Precomputed {
+pub struct Precomputed {
     pub measures: Vec<Measure>,
     pub charts: Vec<Chart>,
 }
@@ -131,11 +117,6 @@ impl Run {
         incremental.finish()
     }
 
-    /// The condition keeps the code of edits out of the page's initial load.
-    pub(super) fn with_own_edits(self) -> Run {
-        if self.scenario.values.figure_edits().is_some() { figure_edits::applied(self) } else { self }
-    }
-
     /// The number of events.
     pub fn len(&self) -> EventIndex {
         self.trace.events.len() as EventIndex
@@ -172,12 +153,12 @@ impl Run {
     }
 
     /// The headline property, if it is violated or still unmet at the end.
-    pub(super) fn failed(&self) -> Option<&PropertyVerdict> {
+    pub fn failed(&self) -> Option<&PropertyVerdict> {
         self.asked().filter(|asked| asked.fails())
     }
 
     /// Whether it checks this property, and that is violated or still unmet at the end.
-    pub(crate) fn fails(&self, property: &faultline_check::Property) -> bool {
+    pub fn fails(&self, property: &faultline_check::Property) -> bool {
         self.verdicts.iter().any(|result| result.property.id == property.id && result.fails())
     }
 
@@ -186,23 +167,6 @@ impl Run {
         let PropertyVerdict { property, turns, .. } = result;
         let is_flipped = turns.partition_point(|turn| *turn <= event) % 2 == 1;
         property.said(property.is_so_at_first() != is_flipped, event + 1 >= self.len())
-    }
-
-    /// What a picture of the run shows: bands, labels, key steps and the decisive event.
-    pub fn story(&self) -> &Story {
-        self.story.get_or_init(|| self.edited.as_ref().map_or_else(|| Story::of(self), |edited| edited.story()))
-    }
-
-    /// The run as a short list of steps.
-    pub fn outline(&self) -> &Outline {
-        self.outline.get_or_init(|| Outline::of(self))
-    }
-
-    /// The same run with this figure in place of the catalogue's. With an empty one, the rules alone choose its steps.
-    #[must_use]
-    pub fn with_figure(mut self, figure: &Figure) -> Run {
-        self.outline = OnceLock::from(Outline::drawn_as(&self, figure));
-        self
     }
 
     /// The protocol's measurements of the run.
@@ -260,7 +224,7 @@ impl Run {
     }
 
     /// A driver at the start of the run. `None` if the run was made in the worker.
-    pub(crate) fn replay(&self) -> Option<Driver> {
+    pub fn replay(&self) -> Option<Driver> {
         self.snapshots.first().cloned()
     }
 
@@ -287,7 +251,7 @@ impl Run {
     }
 
     /// For each event, the protocol's own sentence, if it has one. Empty if the run was made in the worker.
-    pub(crate) fn own_narration(&self) -> impl Iterator<Item = Option<Text>> {
+    pub fn own_narration(&self) -> impl Iterator<Item = Option<Text>> {
         let protocol = self.scenario.protocol;
         let mut driver = self.replay();
         (0..self.len()).map_while(move |event| {
@@ -296,7 +260,7 @@ impl Run {
     }
 
     /// Advances `driver`, which is just before `event`, past it and returns the scene.
-    pub(super) fn next_scene(&self, event: EventIndex, driver: &mut Driver) -> Scene {
+    pub fn next_scene(&self, event: EventIndex, driver: &mut Driver) -> Scene {
         let Scenario { protocol, values, .. } = &self.scenario;
         self.build_scene(event, driver, &|context, world| {
             (protocol.cards(context, world, values), protocol.panels(context, world, values))
@@ -316,11 +280,11 @@ impl Run {
     }
 
     /// The first step after an event and its effects.
-    pub(super) fn end_of(&self, event: EventIndex) -> u32 {
+    pub fn end_of(&self, event: EventIndex) -> u32 {
         self.trace.events.get(event as usize + 1).map_or(self.trace.steps.len() as u32, |next| *next)
     }
 
-    pub(super) fn node_scenes(&self, world: &World) -> Vec<NodeScene> {
+    pub fn node_scenes(&self, world: &World) -> Vec<NodeScene> {
         (0..self.topology.nodes.len()).map(|index| node_scene(world, NodeId(index as u8))).collect()
     }
 }
@@ -342,9 +306,9 @@ impl IncrementalRun {
         let until = Instant::START + scenario.until;
         let driver = Driver::new(&topology, scenario.seed, &scenario.faults, until, limits)
             .following(scenario.schedule.clone(), &topology);
-        let evaluate = RunMonitors::new(&scenario);
+        let monitors = RunMonitors::new(&scenario);
         IncrementalRun {
-            recording: Recording::new(topology.nodes.len(), scenario.faults.len(), evaluate),
+            recording: Recording::new(topology.nodes.len(), scenario.faults.len(), monitors),
             snapshots: vec![driver.clone()],
             snapshot_every_events: SNAPSHOT_EVERY_EVENTS,
             ending: None,
@@ -385,12 +349,12 @@ impl IncrementalRun {
         self.driver.events()
     }
 
-    pub(super) fn now(&self) -> Instant {
+    pub fn now(&self) -> Instant {
         self.driver.now()
     }
 
     /// Moves the scenario's horizon, which must not be in the past.
-    pub(super) fn stop_at(&mut self, until: Instant) {
+    pub fn stop_at(&mut self, until: Instant) {
         self.scenario.until = until.since(Instant::START);
         self.recording.watcher.until = until;
         for snapshot in &mut self.snapshots {
@@ -401,44 +365,38 @@ impl IncrementalRun {
 
     /// A fingerprint of the state at the end of an instant, for cycle detection. `None` within an instant, or if
     /// randomness or pending faults could make equal states diverge.
-    pub(super) fn cycle_fingerprint(&self) -> Option<u64> {
+    pub fn cycle_fingerprint(&self) -> Option<u64> {
         let driver = &self.driver;
         let ends_instant = matches!(driver.next(), Next::Act(Act { at, .. }) if at > driver.now());
         (ends_instant && !driver.draws() && !driver.is_awaiting_faults()).then(|| driver.shape())
     }
 
     /// When the state of any property last changed.
-    pub(super) fn last_property_change(&self) -> Instant {
+    pub fn last_property_change(&self) -> Instant {
         self.recording.watcher.last_change
     }
 
     /// Whether a liveness property is still waiting to be met.
-    pub(super) fn has_pending_property(&self) -> bool {
+    pub fn has_pending_property(&self) -> bool {
         self.recording.watcher.has_pending()
     }
 
     /// The run so far.
     pub fn finish(self) -> Run {
         let ending = self.ending.unwrap_or(Ending::TooManyEvents);
-        let Recording { trace, watcher: evaluate, .. } = self.recording;
-        let (verdicts, settled) = evaluate.finish(&trace, ending);
-        let run = Run {
+        let Recording { trace, watcher: monitors, .. } = self.recording;
+        let (verdicts, settled) = monitors.finish(&trace, ending);
+        Run {
             key_events: key_events(&trace, &settled),
             digest: Digest(self.driver.digest()),
             scenario: self.scenario,
             topology: self.topology,
             snapshots: self.snapshots,
             precomputed: None,
-            story: OnceLock::new(),
-            outline: OnceLock::new(),
-            neighbours: Neighbours::default(),
-            naming: Arc::default(),
-            edited: None,
             trace,
             ending,
             verdicts,
-        };
-        run.with_own_edits()
+        }
     }
 }
 

@@ -57,7 +57,7 @@ pub fn carry(run: &Run, protocol: &'static dyn Protocol) -> Carried {
 }
 
 /// The same with the original's length, which needs no simulation.
-pub(crate) fn translated(run: &Run, protocol: &'static dyn Protocol) -> Carried {
+pub fn translated(run: &Run, protocol: &'static dyn Protocol) -> Carried {
     let from = &run.scenario;
     let (values, parameters_left) = carry_values(from, protocol);
     let topology = protocol.topology(&values);

@@ -3,7 +3,6 @@
 
 use super::Scenario;
 use super::key_event::KeyEvent;
-use super::naming::{Names, Naming};
 use super::run::{Digest, NodeScene, Precomputed, PropertyVerdict, Run, Scene};
 use faultline_check::Verdict;
 use faultline_sim::clock::Clock;
@@ -17,7 +16,7 @@ use faultline_sim::trace::{Ending, EventIndex, Local, Message, NodeId, Step, Ste
 use faultline_text::Text;
 use serde::{Deserialize, Serialize};
 use std::any::Any;
-use std::sync::{Arc, OnceLock};
+use std::sync::Arc;
 
 /// A serialisable run without its snapshots.
 #[derive(Serialize, Deserialize)]
@@ -36,8 +35,6 @@ pub struct WireRun {
     ending: Ending,
     /// In the order of the checked properties.
     verdicts: Vec<(Verdict, Vec<EventIndex>)>,
-    /// The user's names, if there are any, and the same verdicts under them. The page cannot check the run again.
-    named: Option<(Names, Vec<Verdict>)>,
     key_events: Vec<KeyEvent>,
     precomputed: Precomputed,
 }
@@ -105,11 +102,6 @@ impl Kinds {
 
 impl WireRun {
     pub fn of(run: &Run) -> WireRun {
-        let names = &run.topology.renamed;
-        let verdicts = run.verdicts.iter().map(|result| result.verdict.clone());
-        let named = (!names.is_empty()).then(|| (names.clone(), verdicts.collect()));
-
-        let run = run.unedited();
         let mut kinds = Kinds::default();
         let trace = &run.trace;
         let messages = trace.messages.iter().map(|message| WireMessage {
@@ -141,7 +133,6 @@ impl WireRun {
             precomputed: Precomputed { measures: run.measures(), charts: run.charts() },
             ending: run.ending,
             verdicts: run.verdicts.iter().map(|result| (result.verdict.clone(), result.turns.clone())).collect(),
-            named,
             key_events: run.key_events.clone(),
             digest: run.digest,
         }
@@ -194,17 +185,9 @@ impl WireRun {
             digest: self.digest,
             snapshots: Vec::new(),
             precomputed: Some(self.precomputed),
-            story: OnceLock::new(),
-            outline: OnceLock::new(),
-            neighbours: Default::default(),
-            naming: Arc::default(),
-            edited: None,
             scenario,
         };
-        if let Some((names, verdicts)) = self.named {
-            Naming::preset(&run, names, verdicts);
-        }
-        Some(run.with_own_edits())
+        Some(run)
     }
 }
 

@@ -188,18 +188,18 @@ impl<'a> Words<'a> {
     }
 
     /// Labels are quoted because they may be any part of speech.
-    pub(crate) fn label(&self, kind: &'static str) -> Text {
+    pub fn label(&self, kind: &'static str) -> Text {
         let term = self.protocol.terms().iter().find(|term| term.kind == kind);
         let (en, zh) = term.map_or((kind, kind), |term| (&term.label.en, without_gloss(&term.label.zh)));
         say!("“{en}”", "“{zh}”")
     }
 
-    pub(crate) fn names(&self, nodes: &[NodeId]) -> Text {
+    pub fn names(&self, nodes: &[NodeId]) -> Text {
         Text::list(nodes.iter().map(|node| self.name(*node)))
     }
 
     /// The first side of a partition, and all the other sides together.
-    pub(crate) fn sides(&self, groups: &[Vec<NodeId>]) -> (Text, Text) {
+    pub fn sides(&self, groups: &[Vec<NodeId>]) -> (Text, Text) {
         let Some((first, others)) = groups.split_first() else { return (Text::NONE, Text::NONE) };
         (self.names(first), self.names(&others.concat()))
     }
@@ -274,7 +274,7 @@ fn ordinal_number(number: u32) -> String {
 }
 
 /// A protocol inside a sentence. A program's name is a whole question.
-pub(crate) fn referred_to(protocol: &dyn Protocol) -> Text {
+pub fn referred_to(protocol: &dyn Protocol) -> Text {
     if protocol.id() == crate::program::ID { Text::new("this program", "该程序") } else { protocol.name() }
 }
 
@@ -287,7 +287,7 @@ fn with_interval(fault: Text, at: Instant, duration: Option<Span>) -> Text {
 }
 
 /// "back by 30 s".
-pub(crate) fn clock_jump(by_micros: i64, span: fn(Span) -> String) -> Text {
+pub fn clock_jump(by_micros: i64, span: fn(Span) -> String) -> Text {
     let by = span(Span::micros(by_micros.unsigned_abs()));
     if by_micros < 0 { say!("back by {by}", "回拨 {by}") } else { say!("forward by {by}", "拨快 {by}") }
 }

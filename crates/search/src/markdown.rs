@@ -4,7 +4,6 @@ use crate::brief::Brief;
 use crate::fault_injection::{Counterexample, in_words};
 use crate::verdicts::{BEYOND, NOT_MODELLED, Row, Verdict, Verdicts};
 use faultline_scenario::Scenario;
-use faultline_scenario::run::Run;
 use faultline_scenario::settings::non_default;
 use faultline_scenario::words::Words;
 use faultline_text::{Language, Text, say};
@@ -67,10 +66,9 @@ impl Review<'_> {
         blocks
     }
 
-    /// The block that follows the verdicts: the steps of their first counterexample.
-    pub fn steps(&self, counterexample: &Run) -> String {
-        let rows = counterexample.outline().rows_without_verdict();
-        step_list(rows.map(|row| (row.number, self.text(&row.sentence))), self.language) + "\n"
+    /// The block that follows the verdicts: the steps of their first counterexample, each with its number.
+    pub fn steps<'s>(&self, steps: impl Iterator<Item = (Option<u32>, &'s Text)>) -> String {
+        step_list(steps.map(|(number, sentence)| (number, self.text(sentence))), self.language) + "\n"
     }
 
     fn own_faults(&self) -> Option<Text> {

@@ -1,9 +1,9 @@
 //! The first frame of a run as HTML, laid out like the app: what a visitor sees until the app has loaded.
 
 use crate::svg;
+use faultline_figure::ShownRun;
 use faultline_picture::Orientation;
 use faultline_picture::text_metrics::is_long;
-use faultline_scenario::run::Run;
 use faultline_scenario::words::instant;
 use faultline_sim::trace::EventIndex;
 use faultline_text::Language;
@@ -14,11 +14,11 @@ pub(crate) struct Sizes {
     pub phone: (f64, f64),
     pub desktop: (f64, f64),
     /// One of [`faultline_picture::opening`], to match the app.
-    pub draw: fn(&Run, Language, Orientation, (f64, f64)) -> String,
+    pub draw: fn(&ShownRun, Language, Orientation, (f64, f64)) -> String,
 }
 
 /// The resting frame, once for phones and once for wider windows.
-pub(crate) fn flow(run: &Run, language: Language, sizes: &Sizes) -> Markup {
+pub(crate) fn flow(run: &ShownRun, language: Language, sizes: &Sizes) -> Markup {
     html! {
         div.flow data-for="flow" {
             div.sight.phone { (svg::inline(&(sizes.draw)(run, language, Orientation::Down, sizes.phone))) }
@@ -36,7 +36,7 @@ pub fn without_desktop_frame(page: &str) -> String {
 
 /// The time and the narration, as `ui/player/caption.rs` draws them. A run that is only an interleaving has neither.
 /// `data-start` is the first sentence, for embeds, which play from the start.
-pub(crate) fn caption(run: &Run, event: EventIndex, language: Language) -> Markup {
+pub(crate) fn caption(run: &ShownRun, event: EventIndex, language: Language) -> Markup {
     html! {
         div.caption {
             div {

@@ -6,10 +6,10 @@ use crate::shell::{Shell, first_sheet};
 use crate::site_map::site_map;
 use crate::{chapters, course, front, interview, parallel, scenario};
 use faultline_chapters::CHAPTERS;
+use faultline_figure::ShownRun;
 use faultline_index::front::{COURSE_FOLDER, INTERVIEW_FOLDER};
 use faultline_picture::thumbnail::Thumbnail;
 use faultline_scenario::catalogue::{Catalogue, Listed};
-use faultline_scenario::run::Run;
 use std::collections::BTreeMap;
 use std::path::Path;
 
@@ -24,11 +24,11 @@ pub fn write_with(
     catalogue: Catalogue,
     folder: &Path,
     base: Option<&str>,
-    prepare: &(dyn Fn(Listed, &Run) -> Result<(), String> + Sync),
+    prepare: &(dyn Fn(Listed, &ShownRun) -> Result<(), String> + Sync),
 ) -> Result<String, Failure> {
     let site = Site::open(catalogue, folder, base)?;
     let write_scenario = |listed: Listed| {
-        let run = Run::of(listed.scenario());
+        let run = ShownRun::of(listed.scenario());
         prepare(listed, &run).map_err(Failure::Input)?;
         if catalogue.opening().is_some_and(|opening| opening.scenario_spec.id == listed.scenario_spec.id) {
             site.front()?;
@@ -72,13 +72,13 @@ pub fn write_page(catalogue: Catalogue, folder: &Path, page: &str) -> Result<Str
         None if page == INTERVIEW_FOLDER => open()?.interview()?,
         Some((SCENARIOS, id)) => {
             let listed = catalogue.find(id).ok_or_else(|| unknown("no scenario has this ID"))?;
-            open()?.scenario(listed, &Run::of(listed.scenario()))?
+            open()?.scenario(listed, &ShownRun::of(listed.scenario()))?
         }
         Some((CHAPTERS_FOLDER, id)) => {
             let found = CHAPTERS.iter().enumerate().find(|(_, chapter)| chapter.id == id);
             let (index, chapter) = found.ok_or_else(|| unknown("no chapter has this ID"))?;
             let cited = catalogue.scenarios().filter(|listed| chapters::cites(chapter, *listed));
-            let thumbnail = |listed: Listed| (listed.scenario_spec.id, Thumbnail::of(&Run::of(listed.scenario())));
+            let thumbnail = |listed: Listed| (listed.scenario_spec.id, Thumbnail::of(&ShownRun::of(listed.scenario())));
             open()?.chapter(index, &cited.map(thumbnail).collect())?
         }
         _ => return Err(unknown("expected index, course, interview, learn/<chapter id> or s/<scenario id>")),
@@ -112,7 +112,7 @@ impl<'a> Site<'a> {
         self.save(&[("index.html".to_owned(), self.shell.front_page(&front::frames(self.shell.source()))?)])
     }
 
-    fn scenario(&self, listed: Listed, run: &Run) -> Result<usize, Failure> {
+    fn scenario(&self, listed: Listed, run: &ShownRun) -> Result<usize, Failure> {
         self.save(&scenario::files(listed, run, &self.shell, self.folder, self.base)?)
     }
 

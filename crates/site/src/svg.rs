@@ -4,9 +4,9 @@
 //! programs without CSS. An inline picture is painted by the page's style sheet.
 
 use faultline_export::{Export, Form};
+use faultline_figure::ShownRun;
 use faultline_picture::svg::TOKENS;
 use faultline_scenario::link::Link;
-use faultline_scenario::run::Run;
 use faultline_text::Text;
 use faultline_text::markup::escaped;
 use maud::{Markup, PreEscaped};
@@ -48,13 +48,13 @@ struct Element {
 }
 
 /// The picture of a run as a file, for light and dark themes.
-pub(crate) fn picture(run: &Run, link: &Link) -> Result<String, Text> {
+pub(crate) fn picture(run: &ShownRun, link: &Link) -> Result<String, Text> {
     export(run, link, Form::Picture)
 }
 
 /// The same in one of the forms that are SVG.
-pub(crate) fn export(run: &Run, link: &Link, form: Form) -> Result<String, Text> {
-    Export::of(run, link)?.write(form).map(|exported| minify(&exported, Target::File) + "\n")
+pub(crate) fn export(run: &ShownRun, link: &Link, form: Form) -> Result<String, Text> {
+    Export::of_shown(run, link)?.write(form).map(|exported| minify(&exported, Target::File) + "\n")
 }
 
 /// An SVG picture for an HTML document.

@@ -5,11 +5,12 @@ use super::exploring::command::Command;
 use super::selection::{Anchor, Selection, Sweep, Target};
 use super::shared::Shared;
 use super::{PlayerState, Section, Speed, Theme, Unfolded, live, presenting, scheduling};
+use faultline_figure::ShownRun;
 use faultline_picture::axis::Scale;
 use faultline_protocol::{Protocol, Value};
 use faultline_scenario::assumed::Assumed;
 use faultline_scenario::link::Picture;
-use faultline_scenario::run::{Run, Scene};
+use faultline_scenario::run::Scene;
 use faultline_shop::Design;
 use faultline_sim::fault::Fault;
 use faultline_sim::time::Span;
@@ -54,7 +55,7 @@ pub enum Action {
     Redo,
     /// The worker finished a partial run, in this much wall-clock time.
     Arrived {
-        whole: Shared<Run>,
+        whole: Shared<ShownRun>,
         took_micros: u64,
     },
     /// The scene after an event has been computed.
@@ -66,11 +67,11 @@ pub enum Action {
     /// Shows the run of an edited program, from [`crate::program::rerun`], which only the default search follows.
     Rerun(Shared<PlayerState>),
     /// Opens an earlier run again.
-    Reopen(Shared<Run>),
+    Reopen(Shared<ShownRun>),
     /// Compares the run with the same seed and faults under another protocol; `None` ends the comparison.
     Compare(Option<&'static dyn Protocol>),
     /// Compares the run with an earlier one.
-    CompareEarlier(Shared<Run>),
+    CompareEarlier(Shared<ShownRun>),
     /// Switches to another picture of the run.
     Picture(Picture),
     /// Playback and input in Live.

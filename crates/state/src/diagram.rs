@@ -3,10 +3,10 @@
 use crate::selection::Target;
 use crate::shared::Shared;
 use crate::{PlayerState, Route, Section, State, figure};
+use faultline_figure::ShownRun;
 use faultline_figure::kind::Wanted;
+use faultline_figure::outline::{Outline, Row, RowKind};
 use faultline_scenario::link::Picture;
-use faultline_scenario::outline::{Outline, Row, RowKind};
-use faultline_scenario::run::Run;
 use faultline_sim::trace::EventIndex;
 use std::ops::Range;
 
@@ -85,7 +85,7 @@ impl State {
             if let Some(saved) = &player.saved_run {
                 player.saved_run = Some(saved.comparing(false));
             }
-        } else if player.run.scenario.values.figure_edits().is_some() {
+        } else if player.run.scenario.figure_edits.is_some() {
             figure::pair_with_annotated_run(player);
         }
 
@@ -160,7 +160,7 @@ impl State {
 
 impl PlayerState {
     /// The run that a pair shows beside this one.
-    pub fn other_run(&self) -> Option<&Run> {
+    pub fn other_run(&self) -> Option<&ShownRun> {
         match (&self.compared, &self.saved_run) {
             (Some(compared), _) => Some(compared),
             _ if self.is_sandbox() => None,

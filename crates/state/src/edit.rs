@@ -3,9 +3,9 @@
 pub(crate) mod apply;
 
 use super::ScenarioEdit;
+use faultline_figure::ShownRun;
+use faultline_figure::difference::carried_faults;
 use faultline_protocol::{Parameter, ParameterKind, Protocol, Value};
-use faultline_scenario::edits::carried_faults;
-use faultline_scenario::run::Run;
 use faultline_scenario::side_by_side::carry;
 use faultline_scenario::window::long_enough;
 use faultline_scenario::words::{Words, span};
@@ -24,7 +24,7 @@ pub struct Edited {
 }
 
 /// Applies an edit, or returns why it is invalid.
-pub fn edit(run: &Run, change: &ScenarioEdit) -> Result<Edited, Text> {
+pub fn edit(run: &ShownRun, change: &ScenarioEdit) -> Result<Edited, Text> {
     let before = &run.scenario;
     let mut scenario = before.clone();
     let words = Words::new(before.protocol, &run.topology);
@@ -81,7 +81,7 @@ pub fn edit(run: &Run, change: &ScenarioEdit) -> Result<Edited, Text> {
             Text::new("Assumptions changed", "已修改假设")
         }
         ScenarioEdit::Figure(encoded) => {
-            scenario.values.set_figure_edits(encoded.clone());
+            scenario.figure_edits = encoded.clone();
             crate::words::EDIT_FIGURE
         }
         ScenarioEdit::Protocol(protocol) => {

@@ -6,11 +6,11 @@ use crate::edit::edit;
 use crate::exploring::saved_run;
 use crate::shared::Shared;
 use crate::{Action, PlayerState, ScenarioEdit, State, partial_run, resolved, words};
+use faultline_figure::ShownRun;
 use faultline_figure::edits::{FigureEdit, stored_after};
-use faultline_scenario::figure_edits::{Runs, encoding};
+use faultline_figure::edits::{Runs, encoding};
+use faultline_figure::outline::RowKind;
 use faultline_scenario::link::Picture;
-use faultline_scenario::outline::RowKind;
-use faultline_scenario::run::Run;
 use faultline_text::Text;
 use std::sync::Arc;
 
@@ -39,14 +39,14 @@ pub(crate) fn bind_claims(before: &State, state: &mut State) {
 }
 
 /// `None` if there is nothing to bind. The other run of a pair may take a simulation.
-fn bound<'a>(encoded: &str, own: &'a Run, other: impl FnOnce() -> Option<&'a Run>) -> Option<Arc<str>> {
+fn bound<'a>(encoded: &str, own: &'a ShownRun, other: impl FnOnce() -> Option<&'a ShownRun>) -> Option<Arc<str>> {
     let stored = encoding::decode(encoded).ok().filter(|stored| stored.has_unbound_claims(own))?;
     encoding::encode(stored.bound(Runs { own, other: other() })).ok()?
 }
 
 /// The action that brings back the edits of the link that was opened.
 pub fn restoring(player: &PlayerState) -> Action {
-    let edits = player.author.values.figure_edits().map(|encoded| {
+    let edits = player.author.figure_edits.as_ref().map(|encoded| {
         let run = (*player.author != player.run.scenario).then(|| partial_run::begin((*player.author).clone()));
         run.and_then(|run| bound(encoded, &run, || run.counterpart())).unwrap_or_else(|| encoded.clone())
     });
@@ -56,7 +56,7 @@ pub fn restoring(player: &PlayerState) -> Action {
 /// Makes a pair show the earlier run that the user has written about, if its usual other run has no claims.
 pub(crate) fn pair_with_annotated_run(player: &mut PlayerState) {
     let Some(stored) = player.run.stored_edits().filter(|_| player.compared.is_none()) else { return };
-    let has_claims = |run: &Run| !stored.claims_on(run).annotations().is_empty();
+    let has_claims = |run: &ShownRun| !stored.claims_on(run).annotations().is_empty();
     if has_claims(&player.run) || player.other_run().is_some_and(has_claims) {
         return;
     }
@@ -84,8 +84,8 @@ pub fn pairing(player: &PlayerState) -> Option<Action> {
 }
 
 /// Whether its figure ends in a failure.
-pub fn fails(run: &Run) -> bool {
-    use faultline_scenario::outline::Ending::{Unmet, Violated};
+pub fn fails(run: &ShownRun) -> bool {
+    use faultline_figure::outline::Ending::{Unmet, Violated};
     run.outline().verdict().is_some_and(|row| matches!(row.kind, RowKind::Verdict(Violated | Unmet)))
 }
 
@@ -108,7 +108,7 @@ pub(crate) fn replace(state: &mut State, encoded: Option<Arc<str>>) {
 /// Shows the unedited figure, or the edited one again. Neither is an edit.
 pub(crate) fn hide_edits(state: &mut State, hides: bool) {
     if hides {
-        state.hidden_edits = state.player.run.scenario.values.figure_edits().cloned();
+        state.hidden_edits = state.player.run.scenario.figure_edits.clone();
         state.player.redraw(None);
     } else if let Some(edits) = state.hidden_edits.take() {
         state.player.redraw(Some(edits));

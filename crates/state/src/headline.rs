@@ -1,7 +1,8 @@
 //! The verdicts under a run's question. They cover the whole run, wherever the playhead is.
 
 use super::verdict::{PropertyStatus, decided_at, fails, outcome};
-use faultline_scenario::run::{PropertyVerdict, Run};
+use faultline_figure::ShownRun;
+use faultline_scenario::run::PropertyVerdict;
 use faultline_scenario::words::instant;
 use faultline_text::{Text, say};
 
@@ -17,7 +18,7 @@ pub struct Line<'a> {
 
 impl Line<'_> {
     /// The CSS classes and the second line of its chip. `is_upcoming` says that the playhead has not reached it yet.
-    pub fn detail(&self, run: &Run, is_upcoming: bool) -> (&'static str, Text) {
+    pub fn detail(&self, run: &ShownRun, is_upcoming: bool) -> (&'static str, Text) {
         let at = instant(run.trace.event(decided_at(run, self.result)).at);
         match self.status {
             PropertyStatus::Violated if is_upcoming => {
@@ -43,7 +44,7 @@ pub struct Headline<'a> {
 
 impl Headline<'_> {
     /// None if no property is checked.
-    pub fn of(run: &Run) -> Option<Headline<'_>> {
+    pub fn of(run: &ShownRun) -> Option<Headline<'_>> {
         let line = |result| {
             let (status, text) = outcome(run, result);
             Line { result, status, text }
@@ -57,7 +58,7 @@ impl Headline<'_> {
 }
 
 /// A sentence about a failure that is worse than the figure's closing row, if that row omits it.
-pub fn unstated(run: &Run) -> Option<Text> {
+pub fn unstated(run: &ShownRun) -> Option<Text> {
     let also = Headline::of(run)?.also.filter(|also| !run.outline().states(run, also.result.property))?;
     let says = also.text;
     Some(say!("Also in this run: {says}.", "本次运行中还出现：{}。", says.zh))

@@ -49,16 +49,15 @@ pub mod verdict;
 pub mod words;
 
 pub use action::{Action, Move, Pointing, ScenarioEdit};
-pub use faultline_scenario::figures;
 pub use player::{PlayerState, Speed};
 
 use exploring::inquiry::Inquiry;
+use faultline_figure::ShownRun;
 use faultline_figure::talk::Talk;
 use faultline_link::parsing::ParseError;
 use faultline_protocol::ScenarioSpec;
 use faultline_protocol::comparison::Comparison;
 use faultline_scenario::link::{Only, Picture};
-use faultline_scenario::run::Run;
 use faultline_shop::Design;
 use faultline_text::{Language, Text};
 use faultline_worker::work::Task;
@@ -138,7 +137,7 @@ impl Section {
     ];
 
     /// The sections that apply to a run.
-    pub fn of(run: &Run) -> impl Iterator<Item = Section> {
+    pub fn of(run: &ShownRun) -> impl Iterator<Item = Section> {
         let has_charts = run.has_charts();
         let is_sandbox = run.scenario.values.is_sandbox();
         Section::ALL.into_iter().filter(move |section| match section {

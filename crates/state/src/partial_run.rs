@@ -1,8 +1,8 @@
 //! Partial runs: the main thread simulates only the start of a long run, and the worker computes the rest.
 
 use super::shared::Shared;
+use faultline_figure::ShownRun;
 use faultline_scenario::Scenario;
-use faultline_scenario::run::Run;
 use faultline_sim::driver::Limits;
 use faultline_sim::trace::Ending;
 
@@ -10,11 +10,11 @@ use faultline_sim::trace::Ending;
 pub(crate) const MAIN_THREAD_EVENTS_MAX: u32 = 20_000;
 
 /// Runs a scenario, up to the event limit.
-pub fn begin(scenario: Scenario) -> Shared<Run> {
-    Shared::new(Run::within(scenario, Limits { events_max: MAIN_THREAD_EVENTS_MAX, ..Limits::default() }))
+pub fn begin(scenario: Scenario) -> Shared<ShownRun> {
+    Shared::new(ShownRun::within(scenario, Limits { events_max: MAIN_THREAD_EVENTS_MAX, ..Limits::default() }))
 }
 
 /// Whether a run is partial.
-pub fn is_begun(run: &Run) -> bool {
+pub fn is_begun(run: &ShownRun) -> bool {
     run.ending == Ending::TooManyEvents && run.len() <= MAIN_THREAD_EVENTS_MAX
 }

@@ -5,6 +5,8 @@ use super::history::History;
 use super::selection::{Anchor, Selection, Sweep};
 use super::shared::Shared;
 use super::{Pointing, ScenarioHandle, Section, partial_run, resolved};
+use faultline_figure::ShownRun;
+use faultline_figure::outline::Outline;
 use faultline_figure::question;
 use faultline_picture::axis::{Axis, Scale};
 use faultline_picture::thumbnail::Thumbnail;
@@ -12,9 +14,8 @@ use faultline_protocol::Protocol;
 use faultline_scenario::Scenario;
 use faultline_scenario::link::{self, Picture, Position};
 use faultline_scenario::next::Before;
-use faultline_scenario::outline::Outline;
 use faultline_scenario::replay::Replay;
-use faultline_scenario::run::{Run, SNAPSHOT_EVERY_EVENTS, Scene};
+use faultline_scenario::run::{SNAPSHOT_EVERY_EVENTS, Scene};
 use faultline_scenario::side_by_side::carry;
 use faultline_sim::fault::Fault;
 use faultline_sim::time::Instant;
@@ -50,7 +51,7 @@ pub enum Popover {
 /// The preview of a menu item.
 #[derive(Clone, PartialEq)]
 pub struct Preview {
-    pub run: Shared<Run>,
+    pub run: Shared<ShownRun>,
     /// The full description of the edit.
     pub what: Text,
     /// The first event at which the preview differs from the current run, if any.
@@ -66,7 +67,7 @@ pub struct PlayerState {
     pub as_written: bool,
     /// The link's original scenario, before any edit.
     pub author: Shared<Scenario>,
-    pub run: Shared<Run>,
+    pub run: Shared<ShownRun>,
     pub axis: Shared<Axis>,
     /// The picture that suits the run as it was opened. An edit does not switch pictures.
     pub suited_picture: Picture,
@@ -90,10 +91,10 @@ pub struct PlayerState {
     /// Whether to animate the seek, as for one that the host page requests.
     pub glides: bool,
     /// The run before the last edit, to report what the edit fixed.
-    pub before: Option<Shared<Run>>,
+    pub before: Option<Shared<ShownRun>>,
     pub preview: Option<Preview>,
     /// The run beside this one in a comparison.
-    pub compared: Option<Shared<Run>>,
+    pub compared: Option<Shared<ShownRun>>,
     /// Whether the compared run has its own settings, not just another protocol.
     pub has_settings: bool,
     /// The saved run: the user's own, while a counterexample is shown.
@@ -122,7 +123,7 @@ pub struct PlayerState {
     pub breaking: bool,
     pub history: History,
     /// Earlier runs with their pictures, the latest first, at most [`EARLIER_MAX`].
-    pub earlier: Vec<(Shared<Run>, Rc<Thumbnail>)>,
+    pub earlier: Vec<(Shared<ShownRun>, Rc<Thumbnail>)>,
     /// The warning for an old link that no longer reproduces its run.
     pub warning: Option<Text>,
     /// The worker's wall-clock time for the run, if the worker computed it.
@@ -198,7 +199,7 @@ impl PlayerState {
     /// The user's title, the run's question, or the protocol's name if that no longer applies.
     pub fn title(&self) -> Text {
         // Only the user's title depends on the picture, and a pair's other run takes a simulation.
-        let has_edits = self.run.scenario.values.figure_edits().is_some();
+        let has_edits = self.run.scenario.figure_edits.is_some();
         resolved::with_picture(self, if has_edits { self.picture } else { Picture::Steps }).title()
     }
 
@@ -349,7 +350,7 @@ impl PlayerState {
     }
 
     /// Replaces a partial run with the complete one. A playhead that the user has placed stays.
-    pub fn complete(&mut self, whole: Shared<Run>, took_micros: u64) {
+    pub fn complete(&mut self, whole: Shared<ShownRun>, took_micros: u64) {
         let cursor = self.cursor;
         self.replace_run(whole);
         if let Some(position) = self.placed.filter(|_| !self.playing) {
@@ -366,7 +367,7 @@ impl PlayerState {
     }
 
     /// Replaces the run; the caller places the playhead.
-    pub fn replace_run(&mut self, run: Shared<Run>) {
+    pub fn replace_run(&mut self, run: Shared<ShownRun>) {
         self.axis = own_axis(&run, self.axis.scale(), self.picture);
         self.run = run;
         self.before = None;
@@ -379,7 +380,7 @@ impl PlayerState {
 }
 
 /// Live uses no axis, and in a sandbox one would cost a replay of the whole run at every click.
-fn own_axis(run: &Run, scale: Scale, picture: Picture) -> Shared<Axis> {
+fn own_axis(run: &ShownRun, scale: Scale, picture: Picture) -> Shared<Axis> {
     let is_unused = picture == Picture::Live && run.scenario.values.is_sandbox();
     Shared::new(if is_unused { Axis::through([], run.topology.base_latency, scale) } else { Axis::of(run, scale) })
 }

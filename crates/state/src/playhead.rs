@@ -2,14 +2,14 @@
 
 use super::action::Move;
 use super::verdict::{decided_at, fails, outcome};
-use faultline_scenario::run::Run;
+use faultline_figure::ShownRun;
 use faultline_scenario::side_by_side::first_different_step;
 use faultline_sim::time::Instant;
 use faultline_sim::trace::{EventIndex, NodeId, StepIndex};
 use faultline_text::Text;
 
 /// The event that a move leads to from `cursor`.
-pub fn destination(run: &Run, cursor: EventIndex, by: Move) -> EventIndex {
+pub fn destination(run: &ShownRun, cursor: EventIndex, by: Move) -> EventIndex {
     let last = run.len().saturating_sub(1);
     match by {
         Move::Next => cursor.saturating_add(1).min(last),
@@ -23,12 +23,12 @@ pub fn destination(run: &Run, cursor: EventIndex, by: Move) -> EventIndex {
 }
 
 /// Where a run's timeline opens and where its playback ends: on the decisive event.
-pub fn resting_event(run: &Run) -> EventIndex {
+pub fn resting_event(run: &ShownRun) -> EventIndex {
     run.story().decisive
 }
 
 /// The node above or below in the order of the lanes.
-pub fn neighbour(run: &Run, node: NodeId, by: Move) -> NodeId {
+pub fn neighbour(run: &ShownRun, node: NodeId, by: Move) -> NodeId {
     let last = run.topology.nodes.len().saturating_sub(1) as u8;
     match by {
         Move::NodeAbove => NodeId(node.0.saturating_sub(1)),
@@ -38,14 +38,14 @@ pub fn neighbour(run: &Run, node: NodeId, by: Move) -> NodeId {
 }
 
 /// The first event in which two runs differ; `None` if they are identical.
-pub fn first_difference(old: &Run, new: &Run) -> Option<EventIndex> {
+pub fn first_difference(old: &ShownRun, new: &ShownRun) -> Option<EventIndex> {
     let differs = first_different_step(old, new)?.theirs;
     let step = differs.unwrap_or_else(|| new.trace.steps.len().saturating_sub(1) as StepIndex);
     Some(new.trace.event_of(step))
 }
 
 /// The playhead after a fault edit: the same time, or the first differing event if that is earlier.
-pub fn after_edit(old: &Run, new: &Run, cursor: EventIndex) -> EventIndex {
+pub fn after_edit(old: &ShownRun, new: &ShownRun, cursor: EventIndex) -> EventIndex {
     match first_difference(old, new) {
         Some(differs) if differs <= cursor => differs,
         _ => cursor.min(new.len().saturating_sub(1)),
@@ -54,7 +54,7 @@ pub fn after_edit(old: &Run, new: &Run, cursor: EventIndex) -> EventIndex {
 
 /// Where an edited run's replay starts: the key event before the old verdict was decided, but not before the runs
 /// diverge.
-pub fn telling(old: &Run, new: &Run) -> EventIndex {
+pub fn telling(old: &ShownRun, new: &ShownRun) -> EventIndex {
     let decided =
         old.asked().map(|result| decided_at(old, result)).map_or(Instant::START, |event| old.trace.event(event).at);
     let step = destination(new, new.trace.event_at(decided), Move::PreviousKeyEvent);
@@ -62,8 +62,8 @@ pub fn telling(old: &Run, new: &Run) -> EventIndex {
 }
 
 /// The edited run's headline verdict, if it changed.
-pub fn edit_notice(old: &Run, new: &Run) -> Option<&'static Text> {
-    let verdict = |run: &Run| run.asked().map(|result| outcome(run, result).1);
+pub fn edit_notice(old: &ShownRun, new: &ShownRun) -> Option<&'static Text> {
+    let verdict = |run: &ShownRun| run.asked().map(|result| outcome(run, result).1);
     // Once nothing fails, the headline may move on to an unrelated property.
     let was = old.asked()?;
     let is = new.asked()?;
@@ -71,12 +71,12 @@ pub fn edit_notice(old: &Run, new: &Run) -> Option<&'static Text> {
 }
 
 /// The playhead after a parameter or seed change: the same time, or the end of a shorter run.
-pub fn at_instant(new: &Run, at: Instant) -> EventIndex {
+pub fn at_instant(new: &ShownRun, at: Instant) -> EventIndex {
     new.trace.event_at(at)
 }
 
 /// The event if its time is unchanged, or else the last event at that time.
-pub fn at_event(run: &Run, event: EventIndex, at: Instant) -> EventIndex {
+pub fn at_event(run: &ShownRun, event: EventIndex, at: Instant) -> EventIndex {
     let same = event < run.len() && run.trace.event(event).at == at;
     if same { event } else { at_instant(run, at) }
 }

@@ -29,7 +29,7 @@ pub fn rerun(old: &PlayerState, scenario: Scenario) -> Action {
 /// An edited program under the settings and faults of `base`, with the figure's edits that are on the screen.
 pub fn edited(base: &Scenario, shown: &Scenario, protocol: &'static dyn Protocol) -> Scenario {
     let mut scenario = carried(base, protocol);
-    scenario.values.set_figure_edits(shown.values.figure_edits().cloned());
+    scenario.figure_edits = shown.figure_edits.clone();
     scenario
 }
 

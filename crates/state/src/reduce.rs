@@ -11,10 +11,10 @@ use super::shared::Shared;
 use super::{
     Announcement, Route, ScenarioEdit, Section, State, address, figure, live, partial_run, playhead, scheduling, words,
 };
+use faultline_figure::ShownRun;
 use faultline_picture::thumbnail::Thumbnail;
 use faultline_scenario::Scenario;
 use faultline_scenario::link::Picture;
-use faultline_scenario::run::Run;
 use faultline_sim::trace::EventIndex;
 use faultline_text::Text;
 use std::rc::Rc;
@@ -47,8 +47,8 @@ impl State {
         if let Some(counterexample) = refuting {
             design::replay(&mut state, &counterexample);
         }
-        let edits = self.player.run.scenario.values.figure_edits();
-        if keeps_figure && state.player.run.scenario.values.figure_edits() != edits {
+        let edits = self.player.run.scenario.figure_edits.as_ref();
+        if keeps_figure && state.player.run.scenario.figure_edits.as_ref() != edits {
             state.player.redraw(edits.cloned());
         }
         if may_carry_edits && self.encoded_edits().is_some() {
@@ -80,7 +80,7 @@ impl State {
             Action::DraftError(has_error) => self.has_draft_error == *has_error,
             // A figure is not part of the run, so even a read-only link may change it.
             Action::Change(ScenarioEdit::Figure(encoded)) => {
-                encoded.as_ref() == player.run.scenario.values.figure_edits()
+                encoded.as_ref() == player.run.scenario.figure_edits.as_ref()
             }
             Action::Point(_)
             | Action::Swept(..)
@@ -333,13 +333,13 @@ impl State {
 
     /// The figure's edits, even while they are hidden.
     pub(crate) fn encoded_edits(&self) -> Option<&Arc<str>> {
-        self.hidden_edits.as_ref().or(self.player.run.scenario.values.figure_edits())
+        self.hidden_edits.as_ref().or(self.player.run.scenario.figure_edits.as_ref())
     }
 
     /// A scenario of the run on the screen, with the figure's edits even while they are hidden.
     pub fn with_hidden_edits(&self, mut scenario: Scenario) -> Scenario {
         if self.hidden_edits.is_some() {
-            scenario.values.set_figure_edits(self.hidden_edits.clone());
+            scenario.figure_edits = self.hidden_edits.clone();
         }
         scenario
     }
@@ -387,7 +387,7 @@ impl PlayerState {
     }
 
     /// Shows another run; the old one becomes an earlier run.
-    pub(crate) fn install(&mut self, run: Shared<Run>, place: impl FnOnce(&Run, &Run) -> EventIndex) {
+    pub(crate) fn install(&mut self, run: Shared<ShownRun>, place: impl FnOnce(&ShownRun, &ShownRun) -> EventIndex) {
         self.touch();
         let old = self.run.clone();
         self.earlier.retain(|(earlier, _)| earlier.digest != run.digest);
@@ -404,15 +404,15 @@ impl PlayerState {
     }
 
     /// Adds a run to the earlier runs.
-    pub fn remember(&mut self, run: &Shared<Run>) {
+    pub fn remember(&mut self, run: &Shared<ShownRun>) {
         self.earlier.retain(|(earlier, _)| earlier.digest != run.digest);
         self.earlier.insert(0, (run.clone(), Rc::new(Thumbnail::of(run))));
         self.earlier.truncate(EARLIER_MAX);
     }
 
     /// Applies the same edit to the compared protocol. A compared run of the same protocol is unchanged.
-    fn sync_comparison(&mut self, old: &Run) {
-        let id = |run: &Run| run.scenario.protocol.id();
+    fn sync_comparison(&mut self, old: &ShownRun) {
+        let id = |run: &ShownRun| run.scenario.protocol.id();
         let Some(compared) = &self.compared else { return };
         if id(compared) != id(&self.run) {
             self.compare_with(Some(compared.scenario.protocol));

@@ -1,7 +1,8 @@
 //! Node descriptions for screen readers and the popover.
 
+use faultline_figure::ShownRun;
 use faultline_protocol::Protocol;
-use faultline_scenario::run::{Run, Scene};
+use faultline_scenario::run::Scene;
 use faultline_sim::recorder::Status;
 use faultline_sim::show::ConditionKind;
 use faultline_sim::trace::NodeId;
@@ -9,7 +10,7 @@ use faultline_text::Text;
 use faultline_text::say;
 
 /// A node's display name, status and conditions at the playhead.
-pub fn node(run: &Run, scene: &Scene, node: NodeId) -> Text {
+pub fn node(run: &ShownRun, scene: &Scene, node: NodeId) -> Text {
     let here = &scene.nodes[node.index()];
     let name = run.topology.display_name(node);
     let status = match (&here.role_status, here.status) {

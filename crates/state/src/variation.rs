@@ -4,10 +4,10 @@ use super::PlayerState;
 use super::address::CATALOGUE;
 use super::edit::setting;
 use super::resolved;
+use faultline_figure::ShownRun;
+use faultline_figure::difference::Edit;
 use faultline_figure::question::is_varied;
 use faultline_protocol::ScenarioSpec;
-use faultline_scenario::edits::Edit;
-use faultline_scenario::run::Run;
 use faultline_text::{Text, say};
 
 /// The question above a run, and the sentence about its change. The question stays as long as its faults do.
@@ -34,7 +34,7 @@ pub fn variation(player: &PlayerState) -> Option<(&'static ScenarioSpec, Text)> 
 
 /// The settings and the seed in which a run differs from a catalogue scenario. None if there are none, or if the run lacks
 /// one of the scenario's faults.
-pub fn changed_settings(spec: &'static ScenarioSpec, run: &Run) -> Option<Text> {
+pub fn changed_settings(spec: &'static ScenarioSpec, run: &ShownRun) -> Option<Text> {
     let now = &run.scenario;
     let base = CATALOGUE.scenario_of(spec)?;
     let protocol = base.protocol;

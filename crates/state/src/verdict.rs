@@ -2,8 +2,9 @@
 
 use super::{partial_run, words};
 use faultline_check::{PropertyKind, Verdict};
+use faultline_figure::ShownRun;
 use faultline_scenario::program::InputError;
-use faultline_scenario::run::{PropertyVerdict, Run};
+use faultline_scenario::run::PropertyVerdict;
 use faultline_scenario::untriggered::untriggered;
 use faultline_sim::trace::EventIndex;
 use faultline_text::Text;
@@ -37,12 +38,12 @@ pub fn fails(result: &PropertyVerdict) -> bool {
 }
 
 /// Whether a property may hold only because a fault never triggered.
-fn is_untested(run: &Run, result: &PropertyVerdict) -> bool {
+fn is_untested(run: &ShownRun, result: &PropertyVerdict) -> bool {
     at_end(result) == PropertyStatus::Holds && untriggered(run).next().is_some()
 }
 
 /// Whether a property may hold only because of a mistake in the program, such as that it runs nothing.
-fn is_vacuous(run: &Run, result: &PropertyVerdict) -> bool {
+fn is_vacuous(run: &ShownRun, result: &PropertyVerdict) -> bool {
     at_end(result) == PropertyStatus::Holds && InputError::of_run(&run.scenario).is_some()
 }
 
@@ -52,7 +53,7 @@ fn held(result: &PropertyVerdict) -> PropertyStatus {
 }
 
 /// A property's status after an event, with its label and reason.
-pub fn at(run: &Run, result: &PropertyVerdict, cursor: EventIndex) -> (PropertyStatus, Text, Option<Text>) {
+pub fn at(run: &ShownRun, result: &PropertyVerdict, cursor: EventIndex) -> (PropertyStatus, Text, Option<Text>) {
     let ended = cursor + 1 >= run.len();
     match &result.verdict {
         Verdict::Violated { at, why } if *at <= cursor => {
@@ -69,7 +70,7 @@ pub fn at(run: &Run, result: &PropertyVerdict, cursor: EventIndex) -> (PropertyS
 }
 
 /// A property's sign and sentence for the whole run. It gets a tick only if the run is complete and every fault triggered.
-pub fn outcome(run: &Run, result: &PropertyVerdict) -> (PropertyStatus, &'static Text) {
+pub fn outcome(run: &ShownRun, result: &PropertyVerdict) -> (PropertyStatus, &'static Text) {
     match at_end(result) {
         PropertyStatus::Holds if partial_run::is_begun(run) => {
             (PropertyStatus::Undecided, const { &words::INCOMPLETE })
@@ -81,7 +82,7 @@ pub fn outcome(run: &Run, result: &PropertyVerdict) -> (PropertyStatus, &'static
 }
 
 /// The event that decided a verdict.
-pub fn decided_at(run: &Run, result: &PropertyVerdict) -> EventIndex {
+pub fn decided_at(run: &ShownRun, result: &PropertyVerdict) -> EventIndex {
     match result.verdict {
         Verdict::Violated { at, .. } => at,
         _ => run.len().saturating_sub(1),
@@ -100,7 +101,7 @@ pub fn word(result: &PropertyVerdict) -> Text {
 }
 
 /// The pairs of verdicts that differ between two runs of a protocol.
-pub fn changes<'a>(from: &'a Run, to: &'a Run) -> Vec<(&'a PropertyVerdict, &'a PropertyVerdict)> {
+pub fn changes<'a>(from: &'a ShownRun, to: &'a ShownRun) -> Vec<(&'a PropertyVerdict, &'a PropertyVerdict)> {
     let there = |result: &PropertyVerdict| to.verdicts.iter().find(|other| other.property.id == result.property.id);
     let pairs = from.verdicts.iter().filter_map(|result| Some((result, there(result)?)));
     pairs.filter(|(here, there)| here.verdict.word() != there.verdict.word()).collect()

@@ -6,6 +6,7 @@ pub mod registry;
 pub use faultline_check::PropertySpec;
 use faultline_check::Verdict;
 use faultline_check::measure::Measure;
+pub use faultline_figure::ShownRun;
 pub use faultline_scenario::Scenario;
 pub use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::catalogue::Listed;
@@ -19,12 +20,12 @@ use std::sync::{Mutex, OnceLock};
 use std::{env, thread};
 
 /// Every scenario of a catalogue with its run. Each is simulated once, for all tests of a program.
-pub fn runs(catalogue: Catalogue) -> &'static [(Listed, Run)] {
-    type Runs = OnceLock<Vec<(Listed, Run)>>;
+pub fn runs(catalogue: Catalogue) -> &'static [(Listed, ShownRun)] {
+    type Runs = OnceLock<Vec<(Listed, ShownRun)>>;
     static BY_PROTOCOLS: Mutex<BTreeMap<Vec<&str>, &Runs>> = Mutex::new(BTreeMap::new());
     let protocols = catalogue.protocols().map(|protocol| protocol.id()).collect();
     let runs = *BY_PROTOCOLS.lock().unwrap().entry(protocols).or_insert_with(|| Box::leak(Box::default()));
-    runs.get_or_init(|| catalogue.scenarios().map(|listed| (listed, Run::of(listed.scenario()))).collect())
+    runs.get_or_init(|| catalogue.scenarios().map(|listed| (listed, ShownRun::of(listed.scenario()))).collect())
 }
 
 /// Whether tests should rewrite the files that they compare with.
@@ -91,7 +92,7 @@ macro_rules! family_helpers {
 
 /// # Panics
 /// If the text mentions a node that the run does not have.
-fn expanded(run: &Run, template: &Text) -> Text {
+fn expanded(run: &ShownRun, template: &Text) -> Text {
     let text = run.expand_mentions(template);
     assert!(!text.en.contains("{@") && !text.zh.contains("{@"), "a mention of an unknown node: {text:?}");
     text

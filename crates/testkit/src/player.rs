@@ -1,11 +1,11 @@
 //! Plays in a sandbox through its controls, as a user does.
 
-use crate::{Catalogue, Run, scenario};
+use crate::{Catalogue, ShownRun, scenario};
 use faultline_check::{PropertyKind, Verdict};
+use faultline_figure::live::horizon::run_beyond;
+use faultline_figure::live::{Choice, Guide, Input, Observer, Pace, Stop, Tool};
 use faultline_protocol::card::{Field, FieldValue};
 use faultline_scenario::link::Link;
-use faultline_scenario::live::horizon::run_beyond;
-use faultline_scenario::live::{Choice, Guide, Input, Observer, Pace, Stop, Tool};
 use faultline_scenario::run::Scene;
 use faultline_sim::random::draw;
 use faultline_sim::show::Panel;
@@ -18,7 +18,7 @@ use std::fmt;
 #[non_exhaustive]
 pub struct Player {
     /// It continues some way beyond `now`.
-    pub run: Run,
+    pub run: ShownRun,
     pub now: Instant,
 }
 

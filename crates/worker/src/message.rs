@@ -9,8 +9,8 @@
 
 use crate::work::{Task, TaskResult};
 use faultline_export::wire::{self as export, ExportResponse};
+use faultline_figure::wire::WireShownRun;
 use faultline_scenario::run::Scene;
-use faultline_scenario::wire::WireRun;
 use faultline_search::share::Share;
 use faultline_sim::trace::EventIndex;
 use serde::{Deserialize, Serialize};
@@ -66,7 +66,7 @@ pub enum SimulationResponse {
     /// The run, and how long it took in real microseconds.
     Ran {
         number: u32,
-        run: Box<WireRun>,
+        run: Box<WireShownRun>,
         took_micros: u64,
     },
     Scene {

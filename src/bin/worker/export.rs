@@ -4,16 +4,16 @@
 use crate::port::{self, now_millis};
 use crate::{Job, SLICE_MILLIS};
 use faultline_catalogue::CATALOGUE;
+use faultline_export::ImageFrame;
 use faultline_export::animated_gif::{GifEncoder, GifLayout};
 use faultline_export::carrier;
-use faultline_export::framed::{Framed, ImageFrame};
 use faultline_export::history::{self, Source};
 use faultline_export::wire::{ExportResponse, ExportStatus, Order, Work};
 use faultline_export::{Export, Form};
+use faultline_figure::ShownRun;
 use faultline_history::Reading;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::Link;
-use faultline_scenario::run::Run;
 use faultline_text::Text;
 use faultline_text::say;
 use faultline_worker::message::Response;
@@ -22,7 +22,7 @@ use js_sys::Uint8Array;
 #[derive(Default)]
 pub struct Exporter {
     /// The latest link with its run, kept for an export in another format.
-    last_run: Option<(String, Run)>,
+    last_run: Option<(String, ShownRun)>,
     /// The GIF being encoded, with its request number.
     cut: Option<(u32, GifEncoder)>,
 }
@@ -38,19 +38,17 @@ pub fn job(order: Order, attachment: Uint8Array) -> Job {
 impl Exporter {
     fn handle(&mut self, Order { number, work }: Order, attachment: &Uint8Array) {
         self.cut = None;
-        let (frame, work) = match work {
-            Work::Framed { frame, work } => (frame, *work),
-            work => (ImageFrame::default(), work),
-        };
         let output = match work {
-            Work::Write { link, form, address } => self.write(&link, &form, address, frame).map(String::into_bytes),
-            Work::SpriteSheet { link, address } => {
+            Work::Write { link, form, address, frame } => {
+                self.write(&link, &form, address, frame).map(String::into_bytes)
+            }
+            Work::SpriteSheet { link, address, frame } => {
                 self.gif_layout(&link, address, frame).map(|gif| gif.sprite_sheet().as_bytes().to_vec())
             }
             Work::Picture { width, height, address } => {
                 carrier::write(width, height, &attachment.to_vec(), &address).ok_or_else(render_error)
             }
-            Work::Gif { link, width, height, address, repeats } => {
+            Work::Gif { link, width, height, address, repeats, frame } => {
                 let gif = self.gif_layout(&link, address.clone(), frame);
                 match gif.and_then(|gif| gif.cut(width, height, &attachment.to_vec(), &address, repeats)) {
                     Ok(cut) => {
@@ -67,13 +65,10 @@ impl Exporter {
                 }
                 Err(error) => Err(error),
             },
-            Work::Check { link, reading } => {
-                check(number, link.map_or_else(|| Source::File(attachment.to_vec()), Source::Link), reading, "")
+            Work::Check { link, reading, mapping } => {
+                check(number, link.map_or_else(|| Source::File(attachment.to_vec()), Source::Link), reading, &mapping)
             }
-            Work::JudgeMapped { reading, mapping } => {
-                check(number, Source::File(attachment.to_vec()), reading, &mapping)
-            }
-            Work::Stop | Work::Framed { .. } => return,
+            Work::Stop => return,
         };
         match output {
             Ok(output) => report(number, ExportStatus::Made, &output),
@@ -83,22 +78,35 @@ impl Exporter {
 
     /// The run is reused only for the very same link: equal scenarios may still differ in their edits or their headline
     /// property.
-    fn run_of(&mut self, text: &str) -> Result<(Link, &Run), Text> {
+    fn run_of(&mut self, text: &str) -> Result<(Link, &ShownRun), Text> {
         let link = Link::read(text, Catalogue(CATALOGUE)).map_err(|bad| bad.sentence())?;
         let known = self.last_run.take().filter(|(last, _)| last == text);
-        let (_, run) = self.last_run.insert(known.unwrap_or_else(|| (text.to_owned(), Run::of(link.scenario.clone()))));
+        let (_, run) =
+            self.last_run.insert(known.unwrap_or_else(|| (text.to_owned(), ShownRun::of(link.scenario.clone()))));
         Ok((link, run))
     }
 
     fn write(&mut self, link: &str, form: &str, address: String, frame: ImageFrame) -> Result<String, Text> {
         let form = Form::of(form).ok_or_else(|| say!("Unsupported format", "不支持的导出格式"))?;
-        let (link, run) = self.run_of(link)?;
-        Framed::of(&Export { address, ..Export::of(run, &link)? }, frame).write(form)
+        self.export(link, address, frame, |export| export.write(form))
     }
 
     fn gif_layout(&mut self, link: &str, address: String, frame: ImageFrame) -> Result<GifLayout, Text> {
+        self.export(link, address, frame, GifLayout::of)
+    }
+
+    fn export<T>(
+        &mut self,
+        link: &str,
+        address: String,
+        frame: ImageFrame,
+        write: impl Fn(&Export) -> Result<T, Text>,
+    ) -> Result<T, Text> {
         let (link, run) = self.run_of(link)?;
-        GifLayout::framed(&Export { address, ..Export::of(run, &link)? }, frame)
+        let mut export = Export::of_shown(run, &link)?;
+        export.address = address;
+        export.frame = frame;
+        write(&export)
     }
 
     /// The next slice of an unfinished export.

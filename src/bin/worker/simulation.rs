@@ -3,11 +3,11 @@
 use crate::SLICE_MILLIS;
 use crate::port::{self, now_millis};
 use faultline_catalogue::CATALOGUE;
+use faultline_figure::ShownRun;
+use faultline_figure::wire::WireShownRun;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::Link;
 use faultline_scenario::replay::Replay;
-use faultline_scenario::run::Run;
-use faultline_scenario::wire::WireRun;
 use faultline_worker::message::{Order, Response, SimulationResponse};
 use faultline_worker::work::Work;
 
@@ -26,7 +26,7 @@ struct RunningTask {
 #[derive(Default)]
 pub struct Simulator {
     /// The latest run, with its request number. Scenes are replayed from it.
-    last_run: Option<(u32, Run)>,
+    last_run: Option<(u32, ShownRun)>,
     /// The replay position in that run.
     replay: Replay,
     task: Option<RunningTask>,
@@ -59,9 +59,9 @@ impl Simulator {
             return;
         };
         let before = now_millis();
-        let run = Run::of(link.scenario);
+        let run = ShownRun::of(link.scenario);
         let took_micros = ((now_millis() - before) * 1_000.0) as u64;
-        report(SimulationResponse::Ran { number, run: Box::new(WireRun::of(&run)), took_micros });
+        report(SimulationResponse::Ran { number, run: Box::new(WireShownRun::of(&run)), took_micros });
         self.last_run = Some((number, run));
         self.replay = Replay::default();
     }

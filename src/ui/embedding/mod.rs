@@ -16,10 +16,11 @@ use super::faults::targets::FLOW_ID;
 use super::resize::ResizeListener;
 use super::sql;
 pub use controls::{full_page_link, restore_button, section};
+use faultline_figure::ShownRun;
+use faultline_figure::live::violations;
 use faultline_scenario::Scenario;
 use faultline_scenario::link::Range;
-use faultline_scenario::live::violations;
-use faultline_scenario::run::{PropertyVerdict, Run};
+use faultline_scenario::run::PropertyVerdict;
 use faultline_state::Route;
 use faultline_state::embedding::{Order, has_played};
 use faultline_state::live::words::STOP_FRAME;
@@ -41,7 +42,7 @@ pub struct Embedding {
     host: Rc<RefCell<Option<Host>>>,
     poster: Rc<Poster>,
     /// The run whose picture is observed, or `None` for the SQL page.
-    observed: Option<(Option<Shared<Run>>, Option<ResizeListener>)>,
+    observed: Option<(Option<Shared<ShownRun>>, Option<ResizeListener>)>,
     seek_animation: SeekAnimation,
     /// Restarts a looping run.
     restart: Option<Timeout>,

@@ -162,5 +162,9 @@ fn markdown(app: &AppContext) -> Option<String> {
     let first = verdicts.rows.iter().find_map(|row| inquiry.opening_of(row.counterexample.as_ref()?));
     let text =
         if inquiry.phase == SearchPhase::Answered { review.with_brief(&report.brief) } else { review.to_markdown() };
-    Some(text + &first.map_or_else(String::new, |opening| review.steps(&opening.run())))
+    Some(
+        text + &first.map_or_else(String::new, |opening| {
+            review.steps(opening.run().outline().rows_without_verdict().map(|row| (row.number, &row.sentence)))
+        }),
+    )
 }

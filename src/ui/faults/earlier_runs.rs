@@ -4,8 +4,8 @@ use super::targets::FLOW_ID;
 use crate::ui::context::AppContext;
 use crate::ui::environment;
 use crate::ui::page::thumbnail::thumbnail;
+use faultline_figure::ShownRun;
 use faultline_picture::thumbnail::Thumbnail;
-use faultline_scenario::run::Run;
 use faultline_scenario::words::Words;
 use faultline_state::shared::Shared;
 use faultline_state::{Action, words};
@@ -25,7 +25,7 @@ pub fn earlier(app: &AppContext) -> Html {
     }
 }
 
-fn card(app: &AppContext, run: &Shared<Run>, picture: &Rc<Thumbnail>) -> Html {
+fn card(app: &AppContext, run: &Shared<ShownRun>, picture: &Rc<Thumbnail>) -> Html {
     let name = match run.scenario.faults.last() {
         None => app.text(&words::WITHOUT_FAULTS),
         Some(fault) => app.text(&Words::new(run.scenario.protocol, &run.topology).fault(fault)),

@@ -2,8 +2,8 @@
 
 use super::editing::Editing;
 use faultline_figure::edits::FigureEdit;
+use faultline_figure::edits::encoding::cleaned;
 use faultline_protocol::card::literal;
-use faultline_scenario::figure_edits::encoding::cleaned;
 use faultline_text::Text;
 use gloo::events::EventListener;
 use web_sys::HtmlInputElement;

@@ -5,9 +5,9 @@ use super::{Editing, notice};
 use crate::ui::environment;
 use faultline_figure::draft::Draft;
 use faultline_figure::edits::{FigureEdit, row_described, written};
+use faultline_figure::outline::{Reason, Unapplied};
 use faultline_figure::review::OldName;
 use faultline_protocol::annotation::Annotation;
-use faultline_scenario::outline::{Reason, Unapplied};
 use faultline_text::{Text, say};
 use yew::prelude::*;
 

@@ -17,7 +17,7 @@ use crate::ui::style_sheet::style_sheet;
 use canvas::{Canvas, Selected};
 use editing::{Editing, use_editing};
 use faultline_export::EventRange;
-use faultline_export::framed::{ImageFrame, WIDTH_PX};
+use faultline_export::{ImageFrame, WIDTH_PX};
 use faultline_figure::draft::Draft;
 use faultline_figure::review::{self, OldName};
 use faultline_picture::layout::{Frame, Layout};

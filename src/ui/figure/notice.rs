@@ -1,8 +1,8 @@
 //! Tells the reader that a figure's wording is its author's, offers the unedited figure, and lists what does not apply.
 
 use crate::ui::context::{AppContext, AppProps};
+use faultline_figure::outline::{Reason, Unapplied};
 use faultline_picture::layout::EDITED;
-use faultline_scenario::outline::{Reason, Unapplied};
 use faultline_state::{Action, figure, resolved};
 use faultline_text::say;
 use faultline_text::{Text, counted};

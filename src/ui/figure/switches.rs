@@ -92,7 +92,7 @@ fn can_undo(player: &PlayerState) -> bool {
 
 pub(super) fn history(editing: &Editing) -> Html {
     let player = &editing.app.state.player;
-    let has_edits = player.run.scenario.values.figure_edits().is_some();
+    let has_edits = player.run.scenario.figure_edits.is_some();
     html! {
         <p class="figure-history">
             { button(editing, "figure-undo", words::UNDO, Some(icon::UNDO), can_undo(player), Action::Undo) }

@@ -154,9 +154,11 @@ impl Attempt {
     async fn run(self: Rc<Self>, source: Source, reading: Option<Reading>, mapping: Rc<str>) {
         self.status.set(CheckStatus::Running(0));
         let (work, bytes) = match source {
-            Source::Link(packed) => (Work::Check { link: Some(packed.to_string()), reading }, None),
+            Source::Link(packed) => {
+                (Work::Check { link: Some(packed.to_string()), reading, mapping: String::new() }, None)
+            }
             Source::File(file) => match bytes_of(&file).await {
-                Ok(bytes) => (Work::JudgeMapped { reading, mapping: mapping.to_string() }, Some(bytes)),
+                Ok(bytes) => (Work::Check { link: None, reading, mapping: mapping.to_string() }, Some(bytes)),
                 Err(sentence) => return self.end(CheckStatus::Refused(sentence)),
             },
         };

@@ -17,8 +17,8 @@ pub mod runner;
 
 use super::context::{AppContext, Dispatcher};
 use super::scheduler::{self, Cost, Priority, Slot};
+use faultline_figure::ShownRun;
 use faultline_scenario::replay::Replay;
-use faultline_scenario::run::Run;
 use faultline_sim::trace::EventIndex;
 use faultline_state::Action;
 use faultline_state::exploring::command::Command;
@@ -101,7 +101,7 @@ pub fn use_jobs(app: &AppContext) {
 /// Computes the scene after a distant event, by replaying between frames or by asking the worker that has the run.
 fn request_scene(
     event: EventIndex,
-    run: &Shared<Run>,
+    run: &Shared<ShownRun>,
     replay: &Shared<RefCell<Replay>>,
     runner: &JobRunner,
     dispatcher: &Dispatcher,

@@ -5,10 +5,11 @@ use crate::ui::context::AppContext;
 use crate::ui::environment;
 use crate::ui::faults::targets::FLOW_ID;
 use crate::ui::patch::patch;
+use faultline_figure::ShownRun;
 use faultline_picture::flow::Point;
 use faultline_picture::live::{Key, Shot, Sprite, Stage};
 use faultline_picture::path::written;
-use faultline_scenario::run::{Run, Scene};
+use faultline_scenario::run::Scene;
 use faultline_state::live::Playback;
 use faultline_state::shared::Shared;
 use faultline_text::Language;
@@ -43,14 +44,14 @@ pub(super) struct Canvas {
 /// A stage and a shot, with what they were made for.
 struct Staged {
     stage: Stage,
-    run: Shared<Run>,
+    run: Shared<ShownRun>,
     size: (f64, f64),
     language: Language,
     shot: Option<(Shared<Scene>, Shot)>,
 }
 
 impl Staged {
-    fn fits(&self, run: &Run, size: (f64, f64), language: Language) -> bool {
+    fn fits(&self, run: &ShownRun, size: (f64, f64), language: Language) -> bool {
         self.size == size && self.language == language && is_same_system(&self.run, run)
     }
 }
@@ -196,7 +197,7 @@ impl Canvas {
         self.sprites.iter().zip(&self.elements).find(|(sprite, _)| sprite.key == key)
     }
 
-    fn create(&self, layer: &Node, sprite: &Sprite, run: &Run) -> Option<SvgElement> {
+    fn create(&self, layer: &Node, sprite: &Sprite, run: &ShownRun) -> Option<SvgElement> {
         let element = gloo::utils::document().create_element_ns(Some(SVG), "g").ok()?;
         match sprite.key {
             Key::Node(node) => set(&element, "data-node", run.topology.name(node)),
@@ -222,12 +223,12 @@ impl Canvas {
     }
 }
 
-fn node_ids(run: &Run) -> impl Iterator<Item = &str> {
+fn node_ids(run: &ShownRun) -> impl Iterator<Item = &str> {
     run.topology.nodes.iter().map(|node| node.name)
 }
 
-fn is_same_system(one: &Run, other: &Run) -> bool {
-    let identity = |run: &Run| (run.scenario.protocol.id(), run.scenario.own_source().map(|source| source.text()));
+fn is_same_system(one: &ShownRun, other: &ShownRun) -> bool {
+    let identity = |run: &ShownRun| (run.scenario.protocol.id(), run.scenario.own_source().map(|source| source.text()));
     // A longer name needs a wider card.
     let has_same_names = one.topology.renamed == other.topology.renamed;
     identity(one) == identity(other) && one.scenario.values == other.scenario.values && has_same_names

@@ -3,7 +3,7 @@
 use super::{Message, Mode, Parts, is_editable};
 use crate::ui::context::AppContext;
 use crate::ui::icon::glyph;
-use faultline_scenario::live::{Caption, Status};
+use faultline_figure::live::{Caption, Status};
 use faultline_scenario::words::instant;
 use faultline_state::Action;
 use faultline_state::live::{Command, words};

@@ -3,9 +3,9 @@
 use super::menu::Menu;
 use super::{Live, Message, Mode, is_editable};
 use crate::ui::faults::targets::FLOW_ID;
+use faultline_figure::live::Input;
 use faultline_picture::flow::Point;
 use faultline_picture::live::Key;
-use faultline_scenario::live::Input;
 use faultline_state::{Action, Move};
 use web_sys::{Element, Node};
 use yew::prelude::*;

@@ -3,8 +3,8 @@
 
 use super::{Message, Mode, Parts};
 use crate::ui::context::AppContext;
+use faultline_figure::live::{Choice, Input, Tool};
 use faultline_index::subjects::subject_of;
-use faultline_scenario::live::{Choice, Input, Tool};
 use faultline_state::address;
 use faultline_state::live::words;
 use faultline_text::Text;

@@ -1,9 +1,9 @@
 //! The caption: the narration at the playhead, in a box of fixed height to avoid layout shifts.
 
 use crate::ui::context::{AppContext, AppProps};
+use faultline_figure::ShownRun;
 use faultline_picture::text_metrics::is_long;
 use faultline_scenario::link::Picture;
-use faultline_scenario::run::Run;
 use faultline_scenario::words::instant;
 use faultline_sim::trace::EventIndex;
 use faultline_state::words;
@@ -46,7 +46,7 @@ fn Caption(AppProps { app }: &AppProps) -> Html {
 }
 
 /// The verdict of a user's program, if it is the only row at this event. The narration would describe a step that is not shown.
-fn lone_verdict(run: &Run, event: EventIndex) -> Option<&Text> {
+fn lone_verdict(run: &ShownRun, event: EventIndex) -> Option<&Text> {
     run.scenario.own_source()?;
     let outline = run.outline();
     let is_alone = outline.rows.iter().filter(|row| row.event == event).count() == 1;

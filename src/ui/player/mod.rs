@@ -11,10 +11,11 @@ pub mod transport;
 use super::context::{AppContext, Dispatcher};
 use super::playhead::Playhead;
 use super::{environment, scheduler};
+use faultline_figure::ShownRun;
 use faultline_picture::axis::Axis;
 use faultline_picture::pace::{px_per_second, rest_ms};
 use faultline_scenario::link::Picture;
-use faultline_scenario::run::{Run, Scene};
+use faultline_scenario::run::Scene;
 use faultline_sim::trace::EventIndex;
 use faultline_state::Action;
 use faultline_state::shared::Shared;
@@ -29,7 +30,7 @@ const FRAME_MS_MAX: f64 = 100.0;
 
 /// The state that the playback loop needs: written on every render, read on every frame.
 struct PlayerInput {
-    run: Shared<Run>,
+    run: Shared<ShownRun>,
     axis: Shared<Axis>,
     scene: Shared<Scene>,
     /// Whether the scene at the playhead, and so its narration, is still being computed.

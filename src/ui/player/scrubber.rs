@@ -5,10 +5,10 @@ use crate::ui::context::{AppContext, Dispatcher};
 use crate::ui::deferred::{Content, Deferred};
 use crate::ui::player::keys;
 use crate::ui::scheduler::{self, Cost, Priority, Slot};
+use faultline_figure::ShownRun;
 use faultline_picture::axis::Axis;
 use faultline_picture::flow::broken_at;
 use faultline_picture::path::written;
-use faultline_scenario::run::Run;
 use faultline_scenario::words::instant;
 use faultline_sim::trace::EventIndex;
 use faultline_state::words;
@@ -36,7 +36,7 @@ pub fn percent(hundredths: u32) -> String {
 }
 
 /// The static marks, rendered once per run.
-pub fn marks(run: &Run, axis: &Axis) -> Html {
+pub fn marks(run: &ShownRun, axis: &Axis) -> Html {
     let at = |event| percent(hundredths(axis.px(run.trace.event(event).at), axis));
     let steps = Some(&run.story().steps).filter(|steps| steps.len() <= STEPS_MAX);
     let faults = run.trace.injected.iter().filter_map(|steps| steps.first()).take(MARKS_MAX);

@@ -3,8 +3,8 @@
 use crate::ui::context::AppContext;
 use crate::ui::icon::{self, icon};
 use faultline_check::Verdict;
+use faultline_figure::outline::Row;
 use faultline_scenario::link::Picture;
-use faultline_scenario::outline::Row;
 use faultline_sim::trace::EventIndex;
 use faultline_state::Action;
 use faultline_text::say;

@@ -101,12 +101,12 @@ async fn render(request: &ExportRequest, language: Language, on_progress: Callba
     }
     let link = request.drawn.to_string();
     let address = request.file_address();
-    let framed = |work| Work::Framed { frame: request.settings.image, work: Box::new(work) };
+    let frame = request.settings.image;
     let work = match format.worker_format() {
-        Some(word) => Work::Write { link: link.clone(), form: word.to_owned(), address: address.clone() },
-        None => Work::SpriteSheet { link: link.clone(), address: address.clone() },
+        Some(word) => Work::Write { link: link.clone(), form: word.to_owned(), address: address.clone(), frame },
+        None => Work::SpriteSheet { link: link.clone(), address: address.clone(), frame },
     };
-    let written = match submit(framed(work), None, on_progress.clone()).await? {
+    let written = match submit(work, None, on_progress.clone()).await? {
         Reply::Made(written) => written,
         Reply::Refused(message) => return Some(ExportStatus::Refused(message)),
         Reply::Failed(message) => return Some(ExportStatus::Failed(message)),
@@ -121,7 +121,7 @@ async fn render(request: &ExportRequest, language: Language, on_progress: Callba
         return Some(ExportStatus::Failed(RENDER_FAILED));
     };
     let work = match format {
-        Format::Gif => framed(Work::Gif { link, width, height, address, repeats: request.settings.repeats }),
+        Format::Gif => Work::Gif { link, width, height, address, repeats: request.settings.repeats, frame },
         _ => Work::Picture { width, height, address },
     };
     match submit(work, Some(&pixels), on_progress).await? {

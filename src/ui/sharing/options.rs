@@ -3,7 +3,7 @@
 use super::SettingsHandle;
 use super::settings::{ExportRequest, HEIGHT_PX_MAX, HEIGHT_PX_MIN, Setting, Settings, has_code, remember_image_frame};
 use crate::ui::context::AppContext;
-use faultline_export::framed::WIDTH_PX;
+use faultline_export::WIDTH_PX;
 use faultline_link::Theme;
 use faultline_picture::source::qr_refusal;
 use faultline_scenario::link::Picture;

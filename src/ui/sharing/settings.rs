@@ -6,10 +6,10 @@ use crate::ui::embedding::height;
 use crate::ui::environment;
 use crate::ui::views::Breakpoint;
 use faultline_export::carrier;
-use faultline_export::framed::{ImageFrame, SMALL_PX, WIDTH_PX};
+use faultline_export::{ImageFrame, SMALL_PX, WIDTH_PX};
+use faultline_figure::ShownRun;
 use faultline_figure::subject::suited_to;
 use faultline_scenario::link::{self, Link, Picture, Range};
-use faultline_scenario::run::Run;
 use faultline_sim::time::Instant;
 use faultline_state::{Frame, Section, State, Theme, address};
 use faultline_text::say;
@@ -133,7 +133,7 @@ impl Settings {
         link.play = (range != Range::default()).then_some(range);
         link.theme = self.theme;
         // The author's words are in one language, and the rest of an embed must match them.
-        let is_worded = self.format.is_embedded() && link.scenario.values.figure_edits().is_some();
+        let is_worded = self.format.is_embedded() && link.scenario.figure_edits.is_some();
         link.language = self.language.or(is_worded.then_some(state.language));
         if self.format.is_embedded() {
             link.view = self.view.iter().map(|section| section.key().to_owned()).collect();
@@ -290,13 +290,13 @@ fn scenario_page(link: &Link, language: Language) -> Option<String> {
     let is_same_question = scenario.about.as_ref().is_some_and(|about| about.property == entry.about);
     let is_previewed = link.is_as_written(address::CATALOGUE)
         && is_same_question
-        && scenario.values.figure_edits().is_none()
+        && scenario.figure_edits.is_none()
         && link.diagram() != Some(Picture::Pair);
     if is_previewed { environment::page_of(&format!("s/{}", entry.id), language) } else { None }
 }
 
 /// The build renders two images of the whole run beside each scenario's page.
-fn hosted_image(page: &str, link: &Link, run: &Run) -> Option<String> {
+fn hosted_image(page: &str, link: &Link, run: &ShownRun) -> Option<String> {
     let name = match link.picture.filter(|_| link.play.is_none())? {
         Picture::Timeline => "run.svg",
         picture if picture == suited_to(run) => "figure.svg",

@@ -23,7 +23,7 @@ pub fn markdown(request: &ExportRequest, language: Language) -> String {
 /// A Markdown block with the run's link and its figure's edits.
 pub fn edits(request: &ExportRequest, state: &State) -> String {
     let mut link = Link { at: None, view: Vec::new(), digest: None, ..request.link.clone() };
-    link.scenario.values.set_figure_edits(None);
+    link.scenario.figure_edits = None;
 
     let figure = faultline_state::resolved::of(state).edits().unwrap_or_default();
     text::block(&link.to_string(), &figure, state.language)

@@ -45,7 +45,7 @@ pub fn matches_query(query: &str) -> bool {
 }
 
 pub fn search_link(language: Language) -> Html {
-    html! { <a class="to-chapter" href={format!("#{PATH}")}><b>{ QUESTION.in_language(language) }</b></a> }
+    html! { <a class="to-chapter" href={format!("#{}", faultline_link::Route::Shop)}><b>{ QUESTION.in_language(language) }</b></a> }
 }
 
 #[derive(Clone, PartialEq, Properties)]

@@ -3,7 +3,7 @@
 use crate::ui::playground::drafts;
 use faultline_link::Address;
 use faultline_sql::{Choices, EXAMPLES, Error, Example, Isolation, Link, Options};
-use faultline_state::address::{CATALOGUE, SQL};
+use faultline_state::address::SQL;
 use faultline_state::drafts::{self as versions, Draft, Input, Kind, is_mostly_replaced};
 use faultline_text::Language;
 

@@ -3,11 +3,11 @@
 use super::{Breakpoint, Location, View, ViewContext, charts, history};
 use crate::ui::context::AppProps;
 use crate::ui::deferred::{Content, Deferred};
+use faultline_figure::ShownRun;
+use faultline_figure::measures::LOAD_EVENTS_MIN;
 use faultline_picture::panel::Kind;
 use faultline_protocol::ShownBy;
-use faultline_scenario::figures::LOAD_EVENTS_MIN;
 use faultline_scenario::link::Picture;
-use faultline_scenario::run::Run;
 use faultline_text::Text;
 use yew::prelude::*;
 
@@ -26,7 +26,7 @@ pub fn is_history(ctx: &ViewContext) -> bool {
 }
 
 /// Charts say little about a short run, and a ring leaves no room for them.
-fn has_charts(run: &Run) -> bool {
+fn has_charts(run: &ShownRun) -> bool {
     run.has_charts() && run.len() >= LOAD_EVENTS_MIN && Kind::of(run) != Some(Kind::Ring)
 }
 

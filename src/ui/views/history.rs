@@ -5,10 +5,11 @@ use super::{ViewContext, has_panel};
 use crate::ui::environment;
 use crate::ui::icon::glyph;
 use crate::ui::style_sheet::style_sheet;
+use faultline_figure::ShownRun;
 use faultline_picture::history::{Picture, Room, Shown, told};
 use faultline_picture::marks::Group;
 use faultline_picture::path::written;
-use faultline_scenario::run::{Run, Scene};
+use faultline_scenario::run::Scene;
 use faultline_sim::show::{Explained, History, Panel};
 use faultline_sim::trace::NodeId;
 use faultline_state::verdict::PropertyStatus;
@@ -73,7 +74,7 @@ fn ClientHistory(ClientHistoryProps { ctx, index }: &ClientHistoryProps) -> Html
 }
 
 /// The number of invocations and responses at the end of the run.
-fn steps(run: &Run, index: usize) -> u32 {
+fn steps(run: &ShownRun, index: usize) -> u32 {
     let end = run.scene(run.len().saturating_sub(1));
     histories(&end).nth(index).map_or(0, History::steps)
 }

@@ -5,9 +5,10 @@ use super::marks::{marked, rem, use_space};
 use super::{ViewContext, has_panel};
 use crate::ui::environment;
 use crate::ui::style_sheet::style_sheet;
+use faultline_figure::ShownRun;
 use faultline_picture::log::{Picture, Room, Shown, describe};
 use faultline_picture::path::written;
-use faultline_scenario::run::{Run, Scene};
+use faultline_scenario::run::Scene;
 use faultline_sim::show::{Logs, Panel};
 use faultline_state::shared::Shared;
 use yew::prelude::*;
@@ -36,7 +37,7 @@ struct ReplicasProps {
 }
 
 /// The last two scenes rendered, latest first.
-type RecentScenes = [Option<(Shared<Run>, Shared<Scene>)>; 2];
+type RecentScenes = [Option<(Shared<ShownRun>, Shared<Scene>)>; 2];
 
 #[component]
 fn Replicas(ReplicasProps { ctx, index }: &ReplicasProps) -> Html {
@@ -77,7 +78,7 @@ fn Replicas(ReplicasProps { ctx, index }: &ReplicasProps) -> Html {
 }
 
 /// The length of the longest log at the end of the run.
-fn entries(run: &Run, index: usize) -> u32 {
+fn entries(run: &ShownRun, index: usize) -> u32 {
     let end = run.scene(run.len().saturating_sub(1));
     let servers = logs(&end).nth(index).map_or(&[][..], |logs| &logs.servers);
     servers.iter().map(|server| server.snapshot + server.entries.len() as u32).max().unwrap_or(0)

@@ -1,6 +1,6 @@
 //! The table of measures for one or more runs.
 
-pub use faultline_state::figures::{amount, value};
+pub use faultline_figure::measures::{amount, value};
 
 use faultline_check::{Extent, Measure};
 use faultline_text::{Language, Text};

@@ -18,8 +18,9 @@ pub mod verdicts;
 use super::context::Dispatcher;
 use super::playhead::Playhead;
 use details::{events, ledger, modelled, parameters, side_by_side};
+use faultline_figure::ShownRun;
 use faultline_picture::axis::Axis;
-use faultline_scenario::run::{Run, Scene};
+use faultline_scenario::run::Scene;
 use faultline_sim::show::Panel;
 use faultline_sim::time::Instant;
 use faultline_sim::trace::{EventIndex, NodeId};
@@ -52,7 +53,7 @@ impl Breakpoint {
 /// The input of a view. Cheap to clone and to compare.
 #[derive(Clone, PartialEq)]
 pub struct ViewContext {
-    pub run: Shared<Run>,
+    pub run: Shared<ShownRun>,
     /// The run's folded axis, which maps times to pixels.
     pub axis: Shared<Axis>,
     /// The state just after the event at the playhead. While that is being computed, the previous scene.
@@ -60,9 +61,9 @@ pub struct ViewContext {
     /// The event at the playhead.
     pub cursor: EventIndex,
     /// The run that the hovered or focused edit would produce.
-    pub preview: Option<Shared<Run>>,
+    pub preview: Option<Shared<ShownRun>>,
     /// The other run of a side-by-side comparison.
-    pub compared: Option<Shared<Run>>,
+    pub compared: Option<Shared<ShownRun>>,
     pub selection: Selection,
     pub playing: bool,
     /// Whether this is an embed that shows only the picture.

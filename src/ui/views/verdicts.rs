@@ -4,7 +4,8 @@ use super::ViewContext;
 use crate::ui::environment;
 use crate::ui::icon::glyph;
 use faultline_check::PropertyKind;
-use faultline_scenario::run::{PropertyVerdict, Run};
+use faultline_figure::ShownRun;
+use faultline_scenario::run::PropertyVerdict;
 use faultline_sim::trace::EventIndex;
 use faultline_state::headline::{Headline, Line, further_failures};
 use faultline_state::selection::Selection;
@@ -49,7 +50,7 @@ pub fn headline(ctx: &ViewContext) -> Html {
 pub const VERDICT_LIST_ID: &str = "verdicts";
 
 /// Every property with its status after an event. A click seeks to the deciding event.
-pub fn verdict_list(run: &Run, at: EventIndex, language: Language, on_go: &Callback<EventIndex>) -> Html {
+pub fn verdict_list(run: &ShownRun, at: EventIndex, language: Language, on_go: &Callback<EventIndex>) -> Html {
     let translate = |text: &Text| text.in_language(language).to_string();
     let item = |result: &PropertyVerdict| {
         let (status, word, why) = verdict::at(run, result, at);

@@ -28,7 +28,7 @@ def at_most_once():
 }
 
 /// The sends, writes and completed fsyncs of the first node.
-fn order_of(run: &Run) -> String {
+fn order_of(run: &ShownRun) -> String {
     let letter = |kind| match kind {
         StepKind::Send(_) => Some('S'),
         StepKind::Write(_) => Some('W'),

@@ -52,7 +52,7 @@ fn random_fault(kind: FaultKind, run: &Run, name: &[u64]) -> Fault {
         _ => {
             let rest = (0..run.topology.nodes.len() as u8).map(NodeId).filter(|other| *other != node).collect();
             let groups = vec![vec![node], rest];
-            Fault::Partition { groups, one_way: false, at: after("partition"), lasting: Some(span) }
+            Fault::Partition { groups, one_way: false, at: after("cut"), lasting: Some(span) }
         }
     }
 }

@@ -4,9 +4,9 @@
 use crate::palette::{self, Palette};
 use crate::{Outcome, unwritable};
 use faultline_export::card;
+use faultline_figure::ShownRun;
 use faultline_raster::{Font, Fonts};
 use faultline_scenario::catalogue::Listed;
-use faultline_scenario::run::Run;
 use faultline_text::Language;
 use std::collections::BTreeMap;
 use std::hash::{DefaultHasher, Hash, Hasher};
@@ -46,7 +46,7 @@ impl<'a> Cards<'a> {
         })
     }
 
-    pub fn write(&self, listed: Listed, run: &Run) -> Outcome {
+    pub fn write(&self, listed: Listed, run: &ShownRun) -> Outcome {
         let is_first = listed.protocol.first_scenario().is_some_and(|first| first.id == listed.scenario_spec.id);
         for (language, under) in [(Language::English, ""), (Language::SimplifiedChinese, "zh/")] {
             let Some(font) = self.fonts.of(language) else { continue };

@@ -1,14 +1,14 @@
 use super::*;
 use crate::carrier;
 use faultline_catalogue::CATALOGUE;
+use faultline_figure::ShownRun;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::Link;
-use faultline_scenario::run::Run;
 
 fn gif_of(text: &str) -> Result<GifLayout, Text> {
     let link = Link::read(text, Catalogue(CATALOGUE)).unwrap_or_else(|bad| panic!("{}", bad.sentence()));
-    let run = Run::of(link.scenario.clone());
-    Export::of(&run, &link).and_then(|export| GifLayout::of(&export))
+    let run = ShownRun::of(link.scenario.clone());
+    Export::of_shown(&run, &link).and_then(|export| GifLayout::of(&export))
 }
 
 fn timeline(gif: &GifLayout) -> &TimelineFrames {

@@ -3,11 +3,11 @@
 #[cfg(test)]
 mod tests;
 
-use super::framed::{Framed, WIDTH_PX};
 use super::too_long;
+use crate::{Export, WIDTH_PX};
+use faultline_figure::ShownRun;
+use faultline_figure::live::{Pace, horizon, violations};
 use faultline_picture::live::figure::{Animation, FRAME_MS, Figure, Sheet};
-use faultline_scenario::live::{Pace, horizon, violations};
-use faultline_scenario::run::Run;
 use faultline_sim::time::Instant;
 use faultline_sim::trace::{Ending, EventIndex};
 use faultline_text::Text;
@@ -24,16 +24,16 @@ const MEGABYTES_MAX: usize = 2;
 
 /// Positions are those of its pace.
 pub(super) struct Live<'a> {
-    export: &'a Framed<'a>,
+    export: &'a Export<'a>,
     /// As on the page, a sandbox keeps running beyond its link's horizon.
-    continued: Option<Run>,
+    continued: Option<ShownRun>,
     pace: Pace,
     title: String,
 }
 
 impl<'a> Live<'a> {
-    pub fn of(export: &'a Framed<'a>) -> Live<'a> {
-        let run = export.run;
+    pub fn of(export: &'a Export<'a>) -> Live<'a> {
+        let run = &*export.run;
         let can_continue = run.scenario.values.is_sandbox() && run.ending == Ending::Horizon;
         let paused_at = export.link.at.map(|at| at.instant);
         let latest = paused_at.max(export.link.play.and_then(|range| range.to)).unwrap_or(Instant::START);
@@ -66,8 +66,8 @@ impl<'a> Live<'a> {
         Ok(Animation::of(&self.figure(self.export.width(WIDTH_PX)), &self.positions_ms()?).into_sheet())
     }
 
-    fn run(&self) -> &Run {
-        self.continued.as_ref().unwrap_or(self.export.run)
+    fn run(&self) -> &ShownRun {
+        self.continued.as_ref().unwrap_or(&self.export.run)
     }
 
     fn figure(&self, width: f64) -> Figure<'_> {

@@ -44,6 +44,6 @@ fn an_election_is_a_small_animation_with_moving_messages_and_timers() {
 #[test]
 fn an_election_fits_in_a_gif() {
     let (run, link) = made(ELECTION);
-    let gif = GifLayout::of(&Export::of(&run, &link).unwrap()).unwrap();
+    let gif = GifLayout::of(&Export::of_shown(&run, &link).unwrap()).unwrap();
     assert!(gif.frames() > 100 && gif.sprite_sheet().contains("packet"));
 }

@@ -1,96 +1,159 @@
-//! What one action in the editor does to a figure. A figure has at most one edit about each thing.
+//! A user's edits of a run's figure: names, labels, notes, and the rows to show. They never change the run.
+//!
+//! The edits that a run shows are a [`Figure`], like a catalogue scenario's annotations. A scenario carries all the
+//! [`StoredEdits`] in their link [`encoding`], and a run that has some is a copy of the [unedited](ShownRun::unedited) one, from
+//! which everything but the wording is derived. `docs/reference/figures.md` is the reference.
 
+mod change;
+mod edit;
+pub mod encoding;
+mod proposal;
+mod run_id;
+mod stored;
+#[cfg(test)]
+mod tests;
 pub mod text;
 
-use faultline_protocol::annotation::{Annotation, Figure, Name};
-use faultline_scenario::figure_edits::{BESIDE, Runs, StoredEdits, VERDICT, single, verdicts_digest};
-use faultline_scenario::run::Run;
-use std::mem::discriminant;
+pub use change::*;
+pub use edit::{describe, single};
+pub(crate) use edit::{of_other_run, row_of};
+pub use stored::{Runs, StoredEdits};
 
-#[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
-pub enum FigureEdit {
-    /// Replaces the edit about the same thing. A list names one row.
-    Set(Annotation),
-    /// Removes the edit about the same thing, whatever its text.
-    Unset(Annotation),
-    /// Removes a claim that was written for another run.
-    Discard(Annotation),
+use crate::ShownRun;
+use crate::naming::Naming;
+use crate::story::Story;
+use faultline_protocol::annotation::{Annotation, Figure};
+use faultline_text::Text;
+use std::sync::Arc;
+
+/// Begins the name of a row of the other run in a pair.
+pub const BESIDE: &str = "beside: ";
+
+/// The name of the verdict's row. A caption is written about it, as a note is about its own row.
+pub const VERDICT: &str = "verdict";
+
+/// A hash of which properties hold. It is stored in links, so it must not change.
+pub fn verdicts_digest(run: &ShownRun) -> u16 {
+    let letters = run.verdicts.iter().flat_map(|result| result.verdict.word().bytes());
+    letters.fold(0, |hash: u16, letter| hash.wrapping_mul(31).wrapping_add(letter.into()))
 }
 
-/// The edits of a link after changes to what a figure of these runs shows.
-pub fn stored_after(changes: &[FigureEdit], runs: Runs) -> StoredEdits {
-    let mut stored = runs.own.stored_edits().cloned().unwrap_or_default();
-    for change in changes {
-        if let FigureEdit::Discard(edit) = change {
-            stored.discard(edit);
+pub fn title_in(figure: &Figure) -> Option<&Text> {
+    let mut edits = figure.annotations().iter().rev();
+    edits.find_map(|edit| if let Annotation::Title(title) = edit { Some(title) } else { None })
+}
+
+pub fn caption_in(figure: &Figure) -> Option<&Text> {
+    let mut edits = figure.annotations().iter().rev();
+    edits.find_map(|edit| if let Annotation::Caption(caption) = edit { Some(caption) } else { None })
+}
+
+/// What an edited run has besides the run itself.
+pub(crate) struct Edited {
+    pub unedited: Arc<ShownRun>,
+    /// Or else why the edits cannot be read.
+    stored: Result<StoredEdits, Text>,
+    /// What it shows of them when it is alone.
+    figure: Option<Figure>,
+    naming: Option<Arc<Naming>>,
+}
+
+impl Edited {
+    pub fn story(&self) -> Story {
+        match &self.naming {
+            Some(naming) => naming.run(&self.unedited).story().clone(),
+            None => self.unedited.story().clone(),
         }
     }
-    stored.showing(&changed(Some(&stored.shown(runs)), changes), runs)
 }
 
-pub fn changed(figure: Option<&Figure>, changes: &[FigureEdit]) -> Figure {
-    let mut edits: Vec<Annotation> = figure.into_iter().flat_map(Figure::annotations).flat_map(single).collect();
-    for change in changes {
-        let (FigureEdit::Set(edit) | FigureEdit::Unset(edit)) = change else { continue };
-        edits.retain(|other| !is_about_the_same(other, edit));
-        if matches!(change, FigureEdit::Set(_)) {
-            edits.push(edit.clone());
+impl ShownRun {
+    /// The same run without the user's edits of its figure.
+    pub fn unedited(&self) -> &ShownRun {
+        self.edited.as_ref().map_or(self, |edited| &edited.unedited)
+    }
+
+    /// The edits in its link, if it has any that can be read. Some may have been written for other runs.
+    pub fn stored_edits(&self) -> Option<&StoredEdits> {
+        self.edited.as_ref()?.stored.as_ref().ok()
+    }
+
+    /// Those that it shows when it is alone.
+    pub fn figure_edits(&self) -> Option<&Figure> {
+        self.edited.as_ref()?.figure.as_ref()
+    }
+
+    /// Those that it shows in a pair.
+    pub fn figure_edits_beside(&self, other: Option<&ShownRun>) -> Option<Figure> {
+        Some(self.stored_edits()?.shown(Runs { own: self, other }))
+    }
+
+    /// Why the edits in its link cannot be read.
+    pub fn figure_error(&self) -> Option<&Text> {
+        self.edited.as_ref()?.stored.as_ref().err()
+    }
+
+    pub fn edited_title(&self) -> Option<&Text> {
+        title_in(self.figure_edits()?)
+    }
+
+    pub fn edited_caption(&self) -> Option<&Text> {
+        caption_in(self.figure_edits()?)
+    }
+
+    /// Proposes how an author's sentence could read with the names that the user has given to the nodes. The result
+    /// differs from `text` if that seems to have an old name.
+    ///
+    /// It replaces words, and cannot tell a name from the same word in another sense. So it is for the author to review,
+    /// and not for display: the run's own texts have the new names already.
+    pub fn renamed(&self, text: &Text) -> Text {
+        proposal::propose(self, text)
+    }
+
+    /// The same run with other edits, as [`encoding::encode`] writes them. Nothing is simulated again.
+    pub fn with_figure_edits(&self, encoded: Option<Arc<str>>) -> ShownRun {
+        match (encoded, &self.edited) {
+            (None, _) => self.unedited().copy(),
+            (Some(encoded), Some(edited)) => edit(edited.unedited.clone(), encoded),
+            (Some(encoded), None) => edit(Arc::new(self.copy()), encoded),
         }
     }
 
-    // A digest goes with its text.
-    let notes: Vec<Name> = edits.iter().filter_map(row_described).collect();
-    edits.retain(|edit| !matches!(edit, Annotation::RowDigest(row, _) if !notes.contains(row)));
-    edits.into_iter().collect()
-}
+    /// Of an unedited run, with all that has been derived from it.
+    fn copy(&self) -> ShownRun {
+        ShownRun {
+            story: self.story.clone(),
+            outline: self.outline.clone(),
+            naming: self.naming.clone(),
+            ..self.bare_copy()
+        }
+    }
 
-/// The row that a note or a caption describes, which may change under it.
-pub fn row_described(edit: &Annotation) -> Option<Name> {
-    match edit {
-        Annotation::Note(row, _) => Some(row.clone()),
-        Annotation::Caption(_) => Some(VERDICT.into()),
-        _ => None,
+    pub(crate) fn bare_copy(&self) -> ShownRun {
+        ShownRun::bare(self.run.clone())
     }
 }
 
-/// Sets an edit. A caption remembers the verdict that it was written for, unless that is for a sandbox's user to decide.
-pub fn written(edit: Annotation, run: &Run) -> Vec<FigureEdit> {
-    let has_digest = matches!(edit, Annotation::Caption(_)) && !run.scenario.values.is_sandbox();
-    let mut changes = vec![FigureEdit::Set(edit)];
-    if has_digest {
-        changes.push(FigureEdit::Set(Annotation::RowDigest(VERDICT.into(), verdicts_digest(run))));
-    }
-    changes
+/// Applies the edits in the scenario of a run that has just been simulated.
+pub(crate) fn applied(mut run: ShownRun) -> ShownRun {
+    let Some(encoded) = run.scenario.figure_edits.clone() else { return run };
+    run.run.scenario.figure_edits = None;
+    edit(Arc::new(run), encoded)
 }
 
-fn is_about_the_same(one: &Annotation, other: &Annotation) -> bool {
-    use Annotation::{Culprit, Fold, Keep, Label, Note, Omit, Rename, RowDigest, Without};
-    match (one, other) {
-        (Rename(one, _), Rename(other, _))
-        | (Label(one, _), Label(other, _))
-        | (Note(one, _), Note(other, _))
-        | (Fold(one, _), Fold(other, _))
-        | (RowDigest(one, _), RowDigest(other, _)) => one == other,
-        // Each run of a pair has its own cause.
-        (Culprit(one), Culprit(other)) => one.starts_with(BESIDE) == other.starts_with(BESIDE),
-        (Keep(_), Keep(_)) | (Omit(_), Omit(_)) | (Without(_), Without(_)) => one == other,
-        _ => discriminant(one) == discriminant(other),
-    }
-}
+fn edit(unedited: Arc<ShownRun>, encoded: Arc<str>) -> ShownRun {
+    let mut run = unedited.bare_copy();
+    let stored = encoding::decode(&encoded);
+    let figure = stored.as_ref().ok().map(|stored| stored.shown(Runs::alone(&unedited)));
+    run.run.scenario.figure_edits = Some(encoded);
 
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use faultline_text::Text;
-
-    #[test]
-    fn a_figure_has_one_edit_about_each_thing() {
-        let note = |text| Annotation::Note("row".into(), Text::same(text));
-        let digest = Annotation::RowDigest("row".into(), 1);
-        let figure =
-            changed(None, &[FigureEdit::Set(note("a")), FigureEdit::Set(digest.clone()), FigureEdit::Set(note("b"))]);
-        assert_eq!(figure.annotations(), [digest, note("b")]);
-        assert_eq!(changed(Some(&figure), &[FigureEdit::Unset(note(""))]), Figure::default());
+    let edits = figure.as_ref().map_or(&[][..], Figure::annotations);
+    let naming = Naming::of(&unedited, edits);
+    if let Some(naming) = &naming {
+        run.run.topology.renamed = naming.bare().topology.renamed.clone();
+        run.run.verdicts = naming.bare().verdicts.clone();
     }
+
+    let edited = Edited { unedited, stored, figure, naming };
+    ShownRun { edited: Some(Box::new(edited)), ..run }
 }

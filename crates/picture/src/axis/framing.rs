@@ -5,7 +5,7 @@
 //! event on, so the picture can switch between the two axes under a resting playhead.
 
 use super::{Axis, Scale};
-use faultline_scenario::run::Run;
+use faultline_figure::ShownRun;
 use faultline_sim::fault::Fault;
 use faultline_sim::sorted::sort_by_key;
 use faultline_sim::time::Instant;
@@ -21,7 +21,7 @@ impl Axis {
     /// This axis with every fault before the decisive event at `from_px` or later. `None` if they are there already, if the run
     /// does not fail, or if there are too many of them.
     #[inline(never)]
-    pub(crate) fn framing(&self, run: &Run, from_px: f64) -> Option<Axis> {
+    pub(crate) fn framing(&self, run: &ShownRun, from_px: f64) -> Option<Axis> {
         let story = run.story();
         let note = story.note.as_ref()?;
         if !story.is_detailed || self.is_shared || self.scale != Scale::Folded {
@@ -62,7 +62,7 @@ impl Axis {
 /// Finds the stations that a part of a run needs, as indices into the axis.
 struct Stations<'a> {
     axis: &'a Axis,
-    run: &'a Run,
+    run: &'a ShownRun,
 }
 
 impl Stations<'_> {

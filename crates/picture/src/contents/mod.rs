@@ -6,8 +6,8 @@ pub(crate) use painter::{Alignment, Painter};
 
 use crate::flow::Area;
 use crate::flow::cards::value_text;
+use faultline_figure::ownership::Colour;
 use faultline_protocol::card::{Field, FieldValue, Icon, LogCell, literal};
-use faultline_scenario::ownership::Colour;
 use faultline_scenario::run::Scene;
 use faultline_sim::show::Panel;
 use faultline_sim::show::contents::{Form, Item, Mark, Section};

@@ -7,7 +7,7 @@ use crate::flow::Area;
 use crate::path::Path;
 use crate::svg::{self, Style};
 use crate::text_metrics::BOLD;
-use faultline_scenario::ownership::Colour;
+use faultline_figure::ownership::Colour;
 use faultline_sim::show::contents::{Item, Mark};
 use faultline_text::{Language, Text};
 

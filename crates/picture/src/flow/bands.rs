@@ -6,9 +6,9 @@ use super::marks::{Mark, Shape};
 use super::place::{Anchor, LABEL_HEIGHT_PX, label_width};
 use super::{Flow, FlowLayout};
 use crate::axis::Axis;
+use faultline_figure::ShownRun;
+use faultline_figure::story::BandSpan;
 use faultline_protocol::card::BandKind;
-use faultline_scenario::run::Run;
-use faultline_scenario::story::BandSpan;
 use faultline_sim::show::ConditionKind;
 use faultline_sim::trace::{EventIndex, NodeId};
 
@@ -55,7 +55,7 @@ pub(super) fn label_class(kind: BandKind) -> &'static str {
 
 impl Flow {
     /// The bands that meet a window, each with its ends in pixels along the axis.
-    fn spans<'a>(&self, run: &'a Run, axis: &Axis, from: f64, to: f64) -> Vec<(&'a BandSpan, f64, f64)> {
+    fn spans<'a>(&self, run: &'a ShownRun, axis: &Axis, from: f64, to: f64) -> Vec<(&'a BandSpan, f64, f64)> {
         let bands = &run.story().bands;
         let meeting = self.bands.meeting(axis.instant(from - 1.0), axis.instant(to + 1.0));
         let spans = meeting.map(|index| &bands[index as usize]);
@@ -64,7 +64,7 @@ impl Flow {
     }
 
     /// The bands in a window, cut at its edges.
-    pub(super) fn band_marks(&self, run: &Run, axis: &Axis, from: f64, to: f64) -> Vec<Mark> {
+    pub(super) fn band_marks(&self, run: &ShownRun, axis: &Axis, from: f64, to: f64) -> Vec<Mark> {
         let mut marks = Vec::new();
         for (span, start, end) in self.spans(run, axis, from, to) {
             if start < to && end > from && end - start >= 2.0 {

@@ -9,8 +9,8 @@ use super::place::Placing;
 use super::ruler::{self, Tick};
 use super::{Flow, Mark, Shape};
 use crate::axis::Axis;
+use faultline_figure::ShownRun;
 use faultline_protocol::card::BandKind;
-use faultline_scenario::run::Run;
 use faultline_sim::payload::Tone;
 use faultline_sim::sorted::sort_by;
 use faultline_sim::trace::{EventIndex, MessageIndex, NodeId, StepKind};
@@ -29,7 +29,7 @@ pub const TRAIL_PX: f64 = 64.0;
 /// A run's flow, ready to be drawn.
 #[derive(Clone, Copy)]
 pub struct FlowLayout<'a> {
-    pub run: &'a Run,
+    pub run: &'a ShownRun,
     pub axis: &'a Axis,
     pub flow: &'a Flow,
     pub geometry: Geometry,

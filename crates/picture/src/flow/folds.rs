@@ -1,7 +1,7 @@
 //! Folded messages as marks: heartbeats, retries and repeated losses become one labelled zigzag in the idle time that they fill.
 
 use crate::axis::Axis;
-use faultline_scenario::run::Run;
+use faultline_figure::ShownRun;
 use faultline_sim::sorted::sort_by;
 use faultline_sim::trace::{EventIndex, MessageIndex, NodeId, StepKind};
 use faultline_text::{Text, say};
@@ -39,13 +39,13 @@ struct Group<'a> {
 }
 
 impl Group<'_> {
-    fn fold(&self, run: &Run, labels: Vec<Text>, (from, to): (f64, f64)) -> Fold {
+    fn fold(&self, run: &ShownRun, labels: Vec<Text>, (from, to): (f64, f64)) -> Fold {
         let event = run.trace.event_of(run.trace.message(self.first).sent);
         Fold { from, to, lanes: self.lanes, message: self.first, event, is_lost: self.is_lost, labels }
     }
 }
 
-pub(super) fn folds(run: &Run, axis: &Axis) -> Vec<Fold> {
+pub(super) fn folds(run: &ShownRun, axis: &Axis) -> Vec<Fold> {
     let trace = &run.trace;
     let stations: Vec<_> = axis.stations(0.0, axis.length()).collect();
     let sent = |message: &MessageIndex| trace.steps[trace.message(*message).sent as usize].at;
@@ -99,7 +99,7 @@ fn widened(one: (NodeId, NodeId), other: (NodeId, NodeId)) -> (NodeId, NodeId) {
     (one.0.min(other.0), one.1.max(other.1))
 }
 
-fn groups<'a>(run: &'a Run, messages: &[MessageIndex]) -> Vec<Group<'a>> {
+fn groups<'a>(run: &'a ShownRun, messages: &[MessageIndex]) -> Vec<Group<'a>> {
     let trace = &run.trace;
     let arrows = &run.story().arrows;
     let mut groups: Vec<Group> = Vec::new();

@@ -12,7 +12,8 @@ use crate::axis::{Axis, Scale};
 use crate::panel::{Dock, Painter};
 use crate::path::written;
 use crate::svg;
-use faultline_scenario::run::{Run, Scene};
+use faultline_figure::ShownRun;
+use faultline_scenario::run::Scene;
 
 /// A picture is narrow if less than this remains for the cards and the past, in pixels.
 const NARROW_PX: f64 = 500.0;
@@ -46,14 +47,21 @@ pub struct Layers {
 impl Layout {
     /// Fits a run into a picture of this size, so that its resting frame shows as much before the decisive event as can be
     /// read. `closer` multiplies the zoom. With too many lanes the picture grows.
-    pub fn fit(run: &Run, axis: &Axis, flow: &Flow, orientation: Orientation, size: (f64, f64), closer: f64) -> Layout {
+    pub fn fit(
+        run: &ShownRun,
+        axis: &Axis,
+        flow: &Flow,
+        orientation: Orientation,
+        size: (f64, f64),
+        closer: f64,
+    ) -> Layout {
         let panel = dock(run, orientation, size);
         Layout { panel, ..Layout::fit_flow(run, axis, flow, orientation, Dock::rest(panel, size), closer) }
     }
 
     /// The same without a panel.
     pub fn fit_flow(
-        run: &Run,
+        run: &ShownRun,
         axis: &Axis,
         flow: &Flow,
         orientation: Orientation,
@@ -77,7 +85,7 @@ impl Layout {
     }
 
     /// The height that a run's picture needs at this width, with its panel.
-    pub fn height(run: &Run, orientation: Orientation, width: f64) -> f64 {
+    pub fn height(run: &ShownRun, orientation: Orientation, width: f64) -> f64 {
         let lanes = run.topology.nodes.len();
         let panel = |height| dock(run, orientation, (width, height)).map_or(0.0, |dock| dock.flow.y);
         let flow = match orientation {
@@ -100,7 +108,7 @@ impl Layout {
     }
 
     /// The axis for the resting frame, if the faults that lead to a failure are out of view on `axis`. The layout suits both.
-    pub fn resting_axis(&self, run: &Run, axis: &Axis) -> Option<Axis> {
+    pub fn resting_axis(&self, run: &ShownRun, axis: &Axis) -> Option<Axis> {
         resting_axis(run, axis, &self.geometry, self.camera.start(axis.px(run.trace.event(run.story().decisive).at)))
     }
 
@@ -262,7 +270,7 @@ fn marks(layers: &[Vec<Drawn>]) -> String {
 }
 
 /// The room for a run's panel. One that would leave the flow too narrow beside it goes above it, as on a phone.
-fn dock(run: &Run, orientation: Orientation, size: (f64, f64)) -> Option<Dock> {
+fn dock(run: &ShownRun, orientation: Orientation, size: (f64, f64)) -> Option<Dock> {
     const FLOW_PX_MIN: f64 = 460.0;
     let usual = Dock::of(run, orientation, size)?;
     let is_crowded = usual.flow.x > 0.0 && size.0 - usual.flow.x < FLOW_PX_MIN;
@@ -277,7 +285,7 @@ fn dock(run: &Run, orientation: Orientation, size: (f64, f64)) -> Option<Dock> {
 }
 
 /// Like [`Layout::resting_axis`], for a view that begins at `start` along the axis.
-pub fn resting_axis(run: &Run, axis: &Axis, geometry: &Geometry, start: f64) -> Option<Axis> {
+pub fn resting_axis(run: &ShownRun, axis: &Axis, geometry: &Geometry, start: f64) -> Option<Axis> {
     // The first fault keeps room for its label, and does not count as scrolled out of view.
     let margin = if geometry.orientation == Orientation::Right { 36.0 } else { 28.0 };
     if start > -LEAD_PX { axis.framing(run, start + margin / geometry.zoom) } else { None }
@@ -288,7 +296,7 @@ fn translate(x: f64, y: f64) -> String {
 }
 
 /// The zoom at which `room` pixels show the whole run; or else everything up to the decisive event; or else its cause.
-fn zoom(run: &Run, axis: &Axis, orientation: Orientation, room: f64) -> f64 {
+fn zoom(run: &ShownRun, axis: &Axis, orientation: Orientation, room: f64) -> f64 {
     let story = run.story();
     let whole = room / (LEAD_PX + axis.length());
     if !story.is_detailed || axis.is_shared() {

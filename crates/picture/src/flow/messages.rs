@@ -3,13 +3,13 @@
 use super::Flow;
 use super::marks::{Arrow, End, Leg, Mark, Shape, Target};
 use crate::axis::Axis;
-use faultline_scenario::run::Run;
+use faultline_figure::ShownRun;
 use faultline_sim::time::Span;
 use faultline_sim::trace::{Loss, MessageIndex, NodeId, StepKind};
 
 impl Flow {
     /// The arrows that start in `from..to`.
-    pub fn arrows_starting(&self, run: &Run, axis: &Axis, from: f64, to: f64) -> Vec<Mark> {
+    pub fn arrows_starting(&self, run: &ShownRun, axis: &Axis, from: f64, to: f64) -> Vec<Mark> {
         // The instants at the edges are rounded; pixels decide.
         let first = axis.instant(from - 1.0);
         let last = axis.instant(to + 1.0) + Span::micros(1);
@@ -18,19 +18,19 @@ impl Flow {
     }
 
     /// The arrows that start before a position and are in flight there.
-    pub fn arrows_entering(&self, run: &Run, axis: &Axis, at: f64) -> Vec<Mark> {
+    pub fn arrows_entering(&self, run: &ShownRun, axis: &Axis, at: f64) -> Vec<Mark> {
         let before = axis.instant(at - 1.0);
         let after = axis.instant(at);
         let meeting = self.messages.meeting(before, after).filter_map(|index| self.unfolded(run, axis, index));
         meeting.filter(|mark| mark.from < at && mark.to >= at).collect()
     }
 
-    fn unfolded(&self, run: &Run, axis: &Axis, index: MessageIndex) -> Option<Mark> {
+    fn unfolded(&self, run: &ShownRun, axis: &Axis, index: MessageIndex) -> Option<Mark> {
         if self.is_summary && axis.folds(run, index) { None } else { self.arrow(run, axis, index) }
     }
 
     /// A message as an arrow; none in the folded tail.
-    pub fn arrow(&self, run: &Run, axis: &Axis, index: MessageIndex) -> Option<Mark> {
+    pub fn arrow(&self, run: &ShownRun, axis: &Axis, index: MessageIndex) -> Option<Mark> {
         let trace = &run.trace;
         let message = trace.message(index);
         let sent_at = trace.steps[message.sent as usize].at;

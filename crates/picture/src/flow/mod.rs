@@ -37,7 +37,7 @@ use super::axis::{Axis, GAP_PX_MAX, Scale};
 use super::interval::Intervals;
 use super::repeat::Repeat;
 use faultline_check::Verdict;
-use faultline_scenario::run::Run;
+use faultline_figure::ShownRun;
 use faultline_sim::sorted::{SortedMap, sort_by};
 use faultline_sim::time::Instant;
 use faultline_sim::trace::{EventIndex, NodeId, StepKind, StretchKind};
@@ -46,7 +46,7 @@ use marks::fault_mark_kind;
 use walls::Wall;
 
 /// The event that violates the scenario's main property. Other violations appear only in the property list.
-pub fn broken_at(run: &Run) -> Option<EventIndex> {
+pub fn broken_at(run: &ShownRun) -> Option<EventIndex> {
     match run.asked()?.verdict {
         Verdict::Violated { at, .. } => Some(at),
         _ => None,
@@ -84,7 +84,7 @@ pub struct Flow {
 
 impl Flow {
     /// Indexes a run on an axis that shows it: its own, or one shared with other runs.
-    pub fn of(run: &Run, axis: &Axis) -> Flow {
+    pub fn of(run: &ShownRun, axis: &Axis) -> Flow {
         let trace = &run.trace;
         let end = axis.end();
         let messages = Intervals::over((0..trace.messages.len() as u32).map(|index| {
@@ -147,7 +147,7 @@ impl Flow {
     }
 
     /// The marks in a window, ordered by their start. Lines, bars and walls are clipped to it.
-    pub fn marks(&self, run: &Run, axis: &Axis, from: f64, to: f64) -> Vec<Mark> {
+    pub fn marks(&self, run: &ShownRun, axis: &Axis, from: f64, to: f64) -> Vec<Mark> {
         let mut marks = self.lasting(run, axis, from, to);
         marks.extend(self.arrows_entering(run, axis, from));
         marks.extend(self.arrows_starting(run, axis, from, to));
@@ -157,7 +157,7 @@ impl Flow {
     }
 
     /// The marks that span time in a window, clipped to it: lifelines, bands, walls, axis breaks and folds.
-    pub fn lasting(&self, run: &Run, axis: &Axis, from: f64, to: f64) -> Vec<Mark> {
+    pub fn lasting(&self, run: &ShownRun, axis: &Axis, from: f64, to: f64) -> Vec<Mark> {
         let mut marks = self.lifelines(run, axis, from, to);
         // A gap or a fold belongs to the window that holds its middle.
         let inside = |from_px: f64, to_px: f64| (from..to).contains(&((from_px + to_px) / 2.0));
@@ -184,7 +184,7 @@ impl Flow {
     }
 
     /// Outages in a window, and the conditions of a run without a story.
-    fn stretch_marks(&self, run: &Run, axis: &Axis, from: f64, to: f64) -> Vec<Mark> {
+    fn stretch_marks(&self, run: &ShownRun, axis: &Axis, from: f64, to: f64) -> Vec<Mark> {
         let mut marks = Vec::new();
         for index in self.stretches.meeting(axis.instant(from), axis.instant(to)) {
             let stretch = &run.trace.stretches[index as usize];
@@ -209,14 +209,14 @@ impl Flow {
     }
 
     /// A stretch's ends in pixels along the axis.
-    fn ends_of(&self, run: &Run, axis: &Axis, stretch: u32) -> (f64, f64) {
+    fn ends_of(&self, run: &ShownRun, axis: &Axis, stretch: u32) -> (f64, f64) {
         let stretch = &run.trace.stretches[stretch as usize];
         let px = |event| axis.px(run.trace.event(event).at);
         (px(stretch.from), stretch.to.map_or(f64::INFINITY, px))
     }
 
     /// Each node's line in a window: it is absent while the node is down.
-    pub(super) fn lifelines(&self, run: &Run, axis: &Axis, from: f64, to: f64) -> Vec<Mark> {
+    pub(super) fn lifelines(&self, run: &ShownRun, axis: &Axis, from: f64, to: f64) -> Vec<Mark> {
         let mut interrupted: Vec<(NodeId, f64, f64, bool)> = Vec::new();
         for index in self.stretches.meeting(axis.instant(from), axis.instant(to)) {
             let stretch = &run.trace.stretches[index as usize];
@@ -252,7 +252,7 @@ impl Flow {
     }
 
     /// Whether a node is down at a position along the axis.
-    pub fn is_down(&self, run: &Run, axis: &Axis, node: NodeId, along: f64) -> bool {
+    pub fn is_down(&self, run: &ShownRun, axis: &Axis, node: NodeId, along: f64) -> bool {
         let at = axis.instant(along);
         self.stretches.meeting(at, at).any(|index| {
             let stretch = &run.trace.stretches[index as usize];
@@ -261,7 +261,7 @@ impl Flow {
     }
 
     /// The point marks in `from..to`: disk writes, timers, faults and the violation marker.
-    pub fn points(&self, run: &Run, axis: &Axis, from: f64, to: f64) -> Vec<Mark> {
+    pub fn points(&self, run: &ShownRun, axis: &Axis, from: f64, to: f64) -> Vec<Mark> {
         let trace = &run.trace;
         let mut marks = Vec::new();
         let mut add = |at: f64, target, shape| {
@@ -323,7 +323,7 @@ impl Flow {
 }
 
 /// Whether a timer that fires at an event sends a message that is drawn, or changes a card at a station of the axis.
-fn has_visible_effect(run: &Run, axis: &Axis, event: EventIndex) -> bool {
+fn has_visible_effect(run: &ShownRun, axis: &Axis, event: EventIndex) -> bool {
     let story = run.story();
     let steps = run.trace.steps_of(event);
     let at = steps[0].at;
@@ -335,12 +335,12 @@ fn has_visible_effect(run: &Run, axis: &Axis, event: EventIndex) -> bool {
     sends || (!story.changes_between(event.checked_sub(1), event).is_empty() && axis.nearest(axis.px(at)) == at)
 }
 
-fn is_custom_fault(run: &Run, fault: u16) -> bool {
+fn is_custom_fault(run: &ShownRun, fault: u16) -> bool {
     matches!(run.scenario.faults.get(usize::from(fault)), Some(faultline_sim::fault::Fault::CustomFault { .. }))
 }
 
 /// Where each kind of mark first appears in a run.
-fn first_appearances(run: &Run) -> SortedMap<MarkKind, u32> {
+fn first_appearances(run: &ShownRun) -> SortedMap<MarkKind, u32> {
     let trace = &run.trace;
     let mut first = SortedMap::new();
     let mut see = |kind: MarkKind, index: usize| {

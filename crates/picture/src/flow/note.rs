@@ -7,7 +7,7 @@ use super::lanes::{Area, Orientation};
 use crate::path::Path;
 use crate::svg;
 use crate::text_metrics::{self, BOLD, wrapped};
-use faultline_scenario::story::Note;
+use faultline_figure::story::Note;
 use faultline_text::Text;
 
 /// A wide note fits between two lanes, and a narrow one ahead of the playhead.

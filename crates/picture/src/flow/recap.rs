@@ -6,7 +6,7 @@ use super::layout::Layout;
 use super::words::{fault_label, message_word};
 use crate::svg::{self, Style};
 use crate::text_metrics::BOLD;
-use faultline_scenario::run::Run;
+use faultline_figure::ShownRun;
 use faultline_sim::fault::Fault;
 use faultline_sim::trace::{EventIndex, FaultIndex};
 use faultline_text::{Text, say};
@@ -101,7 +101,7 @@ fn summary(flow: &FlowLayout, faults: &[FaultIndex], room: f64) -> String {
 }
 
 /// A fault with what it hit: "Paused for 40 s (Client 1)".
-fn describe(run: &Run, fault: &Fault) -> Text {
+fn describe(run: &ShownRun, fault: &Fault) -> Text {
     let name = |node| run.topology.display_name(node);
     let target = match (fault, fault.node()) {
         (Fault::Drop { message } | Fault::Delay { message, .. } | Fault::Duplicate { message, .. }, _) => {

@@ -2,7 +2,7 @@
 
 use super::marks::{Mark, Shape, Side, Target};
 use crate::axis::Axis;
-use faultline_scenario::run::Run;
+use faultline_figure::ShownRun;
 use faultline_sim::fault::Fault;
 use faultline_sim::trace::{FaultIndex, NodeId, StepKind};
 
@@ -33,7 +33,7 @@ impl Wall {
 }
 
 /// Every wall of a run.
-pub(super) fn walls(run: &Run, axis: &Axis) -> Vec<Wall> {
+pub(super) fn walls(run: &ShownRun, axis: &Axis) -> Vec<Wall> {
     let trace = &run.trace;
     let mut walls = Vec::new();
     for (index, steps) in trace.injected.iter().enumerate() {

@@ -1,8 +1,8 @@
 //! The names of marks, for their labels and the legend.
 
 use super::marks::{MarkKind, fault_mark_kind};
+use faultline_figure::ShownRun;
 use faultline_protocol::Protocol;
-use faultline_scenario::run::Run;
 use faultline_sim::fault::Fault;
 use faultline_sim::name::MessageName;
 use faultline_sim::time::Span;
@@ -98,7 +98,7 @@ impl MarkKind {
 }
 
 /// The label of a fault: "Paused for 40 s".
-pub(super) fn fault_label(run: &Run, fault: &Fault) -> Text {
+pub(super) fn fault_label(run: &ShownRun, fault: &Fault) -> Text {
     match fault {
         Fault::Pause { lasting, .. } => {
             let lasting = lasting.short();
@@ -129,7 +129,7 @@ pub(super) fn fault_label(run: &Run, fault: &Fault) -> Text {
 }
 
 /// The short label of a message's arrow.
-pub(super) fn message_word(run: &Run, name: &MessageName) -> Text {
+pub(super) fn message_word(run: &ShownRun, name: &MessageName) -> Text {
     let mut arrows = run.trace.messages.iter().zip(&run.story().arrows);
     let found = arrows.find(|(message, _)| message.name == *name);
     found.map_or(Text::same(name.kind), |(_, arrow)| arrow.label.short.clone())

@@ -17,9 +17,9 @@ use crate::source::{self, Source};
 use crate::steps::{Strip, WIDTH_PX_MIN};
 use crate::svg::{self, ColourScheme, Document, moved};
 use faultline_figure::Resolved;
+use faultline_figure::ShownRun;
 use faultline_figure::pair::Pair;
 use faultline_scenario::link::Picture;
-use faultline_scenario::run::Run;
 use faultline_sim::trace::EventIndex;
 use faultline_text::{Language, Text};
 use std::ops::RangeInclusive;
@@ -57,7 +57,7 @@ impl Frame {
 
 /// What is laid out. It does not depend on the width.
 pub(crate) struct Contents<'a> {
-    pub run: &'a Run,
+    pub run: &'a ShownRun,
     pub pair: Option<Pair<'a>>,
     /// Without them, it has only the subject and the verdict.
     pub has_steps: bool,

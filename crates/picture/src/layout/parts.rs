@@ -9,9 +9,9 @@ use crate::steps::stage::subject_strip;
 use crate::steps::{Steps, Strip, lifelines, spoken, strip, verdict};
 use crate::svg::{self, Style, moved};
 use crate::text_metrics::BOLD;
+use faultline_figure::ShownRun;
+use faultline_figure::outline::{Column, RowKind};
 use faultline_figure::pair::Pair;
-use faultline_scenario::outline::{Column, RowKind};
-use faultline_scenario::run::Run;
 use faultline_sim::trace::EventIndex;
 use faultline_text::{Language, say};
 
@@ -48,7 +48,7 @@ pub(super) fn closing_text(contents: &Contents, frame: &Frame) -> Part {
 
 /// For Live and the timeline, which lay out their own titles: what their author has added, above the source.
 /// Like [`source::footer`], it has its own background and a height of whole pixels.
-pub fn footer(run: &Run, source: Option<&Source>, width: f64, language: Language) -> Strip {
+pub fn footer(run: &ShownRun, source: Option<&Source>, width: f64, language: Language) -> Strip {
     let mut words = Strip::default();
     if run.figure_edits().is_some() {
         for text in run.edited_caption().into_iter().chain([&EDITED]) {
@@ -82,11 +82,11 @@ pub(super) fn body(contents: &Contents, frame: &Frame) -> Vec<Part> {
     }
 }
 
-pub(super) fn subject_event(run: &Run, frame: &Frame) -> EventIndex {
+pub(super) fn subject_event(run: &ShownRun, frame: &Frame) -> EventIndex {
     run.outline().subject_event(run).clamp(*frame.events.start(), *frame.events.end())
 }
 
-fn of_steps(run: &Run, frame: &Frame) -> Vec<Part> {
+fn of_steps(run: &ShownRun, frame: &Frame) -> Vec<Part> {
     let outline = run.outline();
     let Steps { header, rows, edges, .. } = Steps::of(outline, frame.width, frame.language);
     let mut heading = Part::of(Role::Heading, header);
@@ -114,7 +114,7 @@ fn of_steps(run: &Run, frame: &Frame) -> Vec<Part> {
 }
 
 /// Says at which step the subject is drawn, which need not be the last.
-fn moment(run: &Run, topic: Topic, event: EventIndex, language: Language) -> Strip {
+fn moment(run: &ShownRun, topic: Topic, event: EventIndex, language: Language) -> Strip {
     let outline = run.outline();
     let mut strip = Strip::default();
     if topic != Topic::Charts
@@ -127,7 +127,7 @@ fn moment(run: &Run, topic: Topic, event: EventIndex, language: Language) -> Str
     strip
 }
 
-fn of_subject(run: &Run, frame: &Frame) -> Vec<Part> {
+fn of_subject(run: &ShownRun, frame: &Frame) -> Vec<Part> {
     let mut parts = Vec::new();
     if !frame.is_bare {
         let subject = Subject::alone(run, frame.width);

@@ -8,7 +8,7 @@ use crate::path::written;
 use crate::steps::stage::subject_strip;
 use crate::svg::{self, moved};
 use faultline_figure::Resolved;
-use faultline_scenario::run::Run;
+use faultline_figure::ShownRun;
 use faultline_text::Language;
 
 /// The widths that are tried. A wider layout wraps less, and so is lower.
@@ -91,7 +91,7 @@ impl Slide {
     }
 
     /// Its marks once so many steps are revealed. `run` is the link's own.
-    pub fn elements(&self, run: &Run, steps: usize) -> String {
+    pub fn elements(&self, run: &ShownRun, steps: usize) -> String {
         let mut text = moved(&self.rows(steps), 0.0, self.top);
         if let Some((subject, corner, room)) = &self.subject {
             let event = self.layout.steps.iter().take(steps).next_back().map_or(0, |step| step.event);

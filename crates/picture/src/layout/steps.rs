@@ -2,7 +2,7 @@
 
 use super::{Contents, Frame, Part, Role};
 use faultline_figure::headline;
-use faultline_scenario::outline::{Row, RowKind};
+use faultline_figure::outline::{Row, RowKind};
 use faultline_sim::trace::EventIndex;
 use faultline_text::Text;
 

@@ -6,8 +6,8 @@ use crate::flow::Area;
 use crate::path::Path;
 use crate::svg::{self, Style};
 use crate::text_metrics::BOLD;
-use faultline_scenario::load::{Load, traffic};
-use faultline_scenario::run::Run;
+use faultline_figure::ShownRun;
+use faultline_figure::load::{Load, traffic};
 use faultline_sim::time::{Instant, Span};
 use faultline_sim::trace::StepKind;
 use faultline_text::{Language, say};
@@ -41,7 +41,7 @@ pub(super) fn draw(source: &Source, load: &Load, area: Area) -> Sprite {
 }
 
 struct Plot<'a> {
-    run: &'a Run,
+    run: &'a ShownRun,
     load: &'a Load,
     area: Area,
     start: Instant,
@@ -52,7 +52,7 @@ struct Plot<'a> {
 }
 
 impl<'a> Plot<'a> {
-    fn of(run: &'a Run, load: &'a Load, now: Instant, area: Area) -> Plot<'a> {
+    fn of(run: &'a ShownRun, load: &'a Load, now: Instant, area: Area) -> Plot<'a> {
         let whole = run.trace.end().since(Instant::START);
         let window = traffic(run).map_or(whole, |traffic| traffic.second.times(WINDOW_SECONDS)).max(Span::micros(1));
         let start = Instant::from_micros(now.as_micros().saturating_sub(window.as_micros()));

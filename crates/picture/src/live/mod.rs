@@ -28,10 +28,11 @@ use crate::flow::{Area, Point};
 use crate::path::written;
 use crate::svg;
 use countdown::{Dial, Lease};
-use faultline_scenario::live::{Grade, Moment, Outcome};
-use faultline_scenario::load::Load;
-use faultline_scenario::ownership::{Colour, Ownership};
-use faultline_scenario::run::{Digest, Run, Scene};
+use faultline_figure::ShownRun;
+use faultline_figure::live::{Grade, Moment, Outcome};
+use faultline_figure::load::Load;
+use faultline_figure::ownership::{Colour, Ownership};
+use faultline_scenario::run::{Digest, Scene};
 use faultline_sim::driver::Limits;
 use faultline_sim::trace::{MessageIndex, NodeId};
 use faultline_text::Language;
@@ -159,7 +160,7 @@ struct Reading {
 }
 
 impl Reading {
-    fn of(run: &Run, first_scene: &Scene) -> Reading {
+    fn of(run: &ShownRun, first_scene: &Scene) -> Reading {
         let ownership = Ownership::of(run, &system::icons(run, first_scene));
         Reading { digest: run.digest, load: Load::of(run, &ownership), ownership }
     }
@@ -180,7 +181,7 @@ pub struct Shot {
 
 /// What the parts of a shot are drawn from.
 struct Source<'a> {
-    run: &'a Run,
+    run: &'a ShownRun,
     scene: &'a Scene,
     first_scene: &'a Scene,
     moment: &'a Moment,
@@ -202,11 +203,11 @@ impl Source<'_> {
 }
 
 impl Stage {
-    pub fn of(run: &Run, (width, height): (f64, f64), language: Language) -> Stage {
+    pub fn of(run: &ShownRun, (width, height): (f64, f64), language: Language) -> Stage {
         let [width, height] = [width, height].map(|side| side.max(SIDE_PX_MIN));
         // A run from the worker has no scenes here, so its beginning is simulated again.
         let limits = Limits { events_max: BEGINNING_EVENTS, ..Limits::default() };
-        let beginning = run.is_remote().then(|| Run::within(run.scenario.clone(), limits));
+        let beginning = run.is_remote().then(|| ShownRun::within(run.scenario.clone(), limits));
         let first_scene = system::first_scene(beginning.as_ref().unwrap_or(run));
         let reading = Reading::of(run, &first_scene);
         let run = beginning.as_ref().unwrap_or(run);
@@ -263,7 +264,7 @@ impl Stage {
         format!("0 0 {} {}", written(self.size.0), written(self.size.1))
     }
 
-    pub fn shot(&mut self, run: &Run, scene: &Scene, moment: &Moment) -> Shot {
+    pub fn shot(&mut self, run: &ShownRun, scene: &Scene, moment: &Moment) -> Shot {
         let has_ring = matches!(self.subject, Subject::Ring(_));
         let flights = moment.flights.iter().map(|flight| run.trace.message(flight.message).name);
         let busy: Vec<Link> = flights.map(|name| links::between(name.from, name.to)).collect();

@@ -3,8 +3,8 @@
 
 use super::Source;
 use crate::contents::{Contents, Detail, Tie, has_lock};
+use faultline_figure::ownership::Colour;
 use faultline_protocol::card::Icon;
-use faultline_scenario::ownership::Colour;
 use faultline_sim::show::contents::{Item, Mark};
 use faultline_sim::trace::{EventIndex, NodeId};
 use faultline_text::Text;

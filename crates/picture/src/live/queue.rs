@@ -7,7 +7,7 @@ use crate::card::Form;
 use crate::contents::Contents;
 use crate::flow::{Area, Point};
 use crate::svg;
-use faultline_scenario::load::Age;
+use faultline_figure::load::Age;
 use faultline_sim::show::contents::{Item, Mark};
 use faultline_sim::trace::NodeId;
 

@@ -12,9 +12,10 @@ use crate::panel::ring::{Circle, KEY_RADIUS_PX, KEYS_MAX, Placed, angle, colour,
 use crate::path::Path;
 use crate::svg::{self, Style};
 use crate::text_metrics::BOLD;
+use faultline_figure::ShownRun;
 use faultline_protocol::card::{Icon, literal};
 use faultline_protocol::placement::{self, Keys, Placement};
-use faultline_scenario::run::{Run, Scene};
+use faultline_scenario::run::Scene;
 use faultline_sim::show::{HashRing, Owner, Panel};
 use faultline_sim::sorted::sort_by_key;
 use faultline_sim::trace::{EventIndex, NodeId};
@@ -62,7 +63,7 @@ fn ring_in(scene: &Scene) -> Option<&HashRing> {
 }
 
 impl Ring {
-    pub fn of(run: &Run, scene: &Scene, field: Area) -> Option<Ring> {
+    pub fn of(run: &ShownRun, scene: &Scene, field: Area) -> Option<Ring> {
         let owners = ring_in(scene)?;
         let is_owner = |node: &usize| owners.owners.iter().any(|owner| owner.node.index() == *node);
         let mut others: Vec<usize> = (0..run.topology.nodes.len()).filter(|node| !is_owner(node)).collect();
@@ -229,7 +230,7 @@ fn divide(field: Area, has_columns: bool, clients: usize) -> [Area; 3] {
 
 /// Each server is at its point, also before it joins, and at least `gap` from the next. Servers with several points or none
 /// are evenly spaced.
-fn angles(run: &Run, ring: &HashRing, gap: f64) -> Option<Vec<(NodeId, f64)>> {
+fn angles(run: &ShownRun, ring: &HashRing, gap: f64) -> Option<Vec<(NodeId, f64)>> {
     let owners = ring.owners.iter().map(|owner| Owner { available: true, ..*owner }).collect();
     let complete = HashRing { owners, changed: false, title: Text::NONE };
     let mut arcs = (run.scenario.protocol.hashing()?.place)(&run.scenario.values, &complete, &Keys::default()).arcs;

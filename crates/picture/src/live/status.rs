@@ -3,8 +3,8 @@
 use super::Source;
 use crate::contents::has_lock;
 use crate::flow::cards::Badge;
+use faultline_figure::live::Grade;
 use faultline_protocol::card::{BandKind, Icon};
-use faultline_scenario::live::Grade;
 use faultline_sim::show::StatusKind;
 use faultline_sim::trace::NodeId;
 

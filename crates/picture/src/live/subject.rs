@@ -8,7 +8,8 @@ use crate::panel::canvas::Canvas;
 use crate::panel::{Kind, Painter, queue};
 use crate::path::written;
 use crate::svg::{self, Style};
-use faultline_scenario::run::{Run, Scene};
+use faultline_figure::ShownRun;
+use faultline_scenario::run::Scene;
 use faultline_sim::show::{LockState, Panel, Queue};
 use faultline_sim::trace::NodeId;
 
@@ -24,7 +25,7 @@ pub(super) enum Subject {
 
 impl Subject {
     /// The subject in a picture of this size, and the room that it leaves to the nodes.
-    pub fn of(run: &Run, scene: &Scene, (width, height): (f64, f64), is_under_load: bool) -> (Subject, Area) {
+    pub fn of(run: &ShownRun, scene: &Scene, (width, height): (f64, f64), is_under_load: bool) -> (Subject, Area) {
         let whole = Area { x: 0.0, y: 0.0, width, height };
         // The nodes show a ledger's parts, and who holds a lock.
         match Kind::of(run).filter(|kind| !matches!(kind, Kind::Sum | Kind::Lock)) {

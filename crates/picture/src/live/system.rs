@@ -10,9 +10,10 @@ use crate::card::Form;
 use crate::contents::{Contents, Detail};
 use crate::flow::Area;
 use crate::svg::Style;
+use faultline_figure::ShownRun;
+use faultline_figure::live::{sample, variants};
 use faultline_protocol::card::{FieldValue, Icon};
-use faultline_scenario::live::{sample, variants};
-use faultline_scenario::run::{Run, Scene};
+use faultline_scenario::run::Scene;
 use faultline_sim::trace::NodeId;
 use faultline_text::Language;
 
@@ -31,16 +32,16 @@ pub(super) struct System {
 }
 
 /// The scene in which every node has started.
-pub(super) fn first_scene(run: &Run) -> Scene {
+pub(super) fn first_scene(run: &ShownRun) -> Scene {
     run.scene((run.topology.nodes.len() as u32).saturating_sub(1))
 }
 
-pub(super) fn icons(run: &Run, scene: &Scene) -> Vec<Icon> {
+pub(super) fn icons(run: &ShownRun, scene: &Scene) -> Vec<Icon> {
     (0..run.topology.nodes.len()).map(|node| scene.cards.get(node).map_or(Icon::Server, |card| card.icon)).collect()
 }
 
 impl System {
-    pub fn of(run: &Run, scene: &Scene, language: Language, is_under_load: bool) -> System {
+    pub fn of(run: &ShownRun, scene: &Scene, language: Language, is_under_load: bool) -> System {
         let mut system = System {
             names: Vec::new(),
             needs: Vec::new(),
@@ -72,7 +73,7 @@ impl System {
     }
 
     /// Makes room for the nodes of a run, as they are in one of its scenes.
-    fn enrol(&mut self, run: &Run, scene: &Scene, language: Language) {
+    fn enrol(&mut self, run: &ShownRun, scene: &Scene, language: Language) {
         for (icon, node) in icons(run, scene).into_iter().zip((0..=u8::MAX).map(NodeId)) {
             let name = run.topology.name(node);
             let index = self.names.iter().position(|known| *known == name).unwrap_or(self.names.len());
@@ -129,7 +130,7 @@ impl System {
     }
 
     /// Between the nodes that talk in a run, which may have other IDs.
-    fn links_in(&self, run: &Run) -> Vec<Link> {
+    fn links_in(&self, run: &ShownRun) -> Vec<Link> {
         let nodes = (0..run.topology.nodes.len() as u8).map(NodeId);
         let ids: Vec<Option<usize>> =
             nodes.map(|node| self.names.iter().position(|name| *name == run.topology.name(node))).collect();

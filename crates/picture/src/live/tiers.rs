@@ -1,7 +1,8 @@
 //! Nodes by role: clients first, then the nodes that they call, and so on.
 
+use faultline_figure::ShownRun;
 use faultline_protocol::card::Icon;
-use faultline_scenario::run::{Run, Scene};
+use faultline_scenario::run::Scene;
 use faultline_sim::sorted::SortedSet;
 use faultline_sim::trace::NodeId;
 use std::ops::RangeInclusive;
@@ -16,12 +17,12 @@ pub(super) struct Tier {
 }
 
 /// Each of the nodes with these `names` is in exactly one tier. The run's own come first.
-pub(super) fn of(run: &Run, scene: &Scene, names: &[&str]) -> Vec<Tier> {
+pub(super) fn of(run: &ShownRun, scene: &Scene, names: &[&str]) -> Vec<Tier> {
     declared(run, names).unwrap_or_else(|| derived(run, scene))
 }
 
 /// A sandbox has no messages to go by. Nodes that a setting adds to it join their namesakes, or else form a last tier.
-fn declared(run: &Run, names: &[&str]) -> Option<Vec<Tier>> {
+fn declared(run: &ShownRun, names: &[&str]) -> Option<Vec<Tier>> {
     let mut tiers = Vec::new();
     for text in run.scenario.sandbox()?.tiers.iter().chain(&[""]) {
         let own = text.trim_matches(['(', ')']).split(' ').filter_map(|name| names.iter().position(|it| *it == name));
@@ -43,7 +44,7 @@ fn declared(run: &Run, names: &[&str]) -> Option<Vec<Tier>> {
 }
 
 /// A breadth-first search along the run's messages, in which namesakes stay together.
-fn derived(run: &Run, scene: &Scene) -> Vec<Tier> {
+fn derived(run: &ShownRun, scene: &Scene) -> Vec<Tier> {
     let links: SortedSet<_> = run.trace.messages.iter().map(|message| (message.name.from, message.name.to)).collect();
     let is_client = |node: &NodeId| scene.cards.get(node.index()).is_some_and(|card| card.icon == Icon::Client);
 
@@ -73,7 +74,7 @@ fn talks_to(links: &SortedSet<(NodeId, NodeId)>, node: NodeId, others: &[NodeId]
 }
 
 /// The first group of namesakes that makes a circle. Empty if there is none.
-fn peers_among(run: &Run, links: &SortedSet<(NodeId, NodeId)>, level: &[NodeId]) -> Vec<NodeId> {
+fn peers_among(run: &ShownRun, links: &SortedSet<(NodeId, NodeId)>, level: &[NodeId]) -> Vec<NodeId> {
     for &node in level {
         let group: Vec<NodeId> = level.iter().copied().filter(|other| are_namesakes(run, node, *other)).collect();
         if PEERS.contains(&group.len()) && group.iter().any(|member| talks_to(links, *member, &group)) {
@@ -83,12 +84,12 @@ fn peers_among(run: &Run, links: &SortedSet<(NodeId, NodeId)>, level: &[NodeId])
     Vec::new()
 }
 
-fn nodes(run: &Run) -> impl Iterator<Item = NodeId> {
+fn nodes(run: &ShownRun) -> impl Iterator<Item = NodeId> {
     (0..run.topology.nodes.len() as u8).map(NodeId)
 }
 
 /// Whether two nodes have the same title, apart from a number.
-fn are_namesakes(run: &Run, one: NodeId, other: NodeId) -> bool {
+fn are_namesakes(run: &ShownRun, one: NodeId, other: NodeId) -> bool {
     let [one, other] = [one, other].map(|node| run.topology.nodes.get(node.index()));
     let [one, other] = [one, other].map(|node| Some(node?.title.en.trim_end_matches(|it: char| it.is_ascii_digit())));
     one.is_some() && one == other

@@ -2,8 +2,9 @@
 
 use crate::svg::Style;
 use crate::text_metrics::BOLD;
-use faultline_scenario::ownership::Colour;
-use faultline_scenario::run::{Run, Scene};
+use faultline_figure::ShownRun;
+use faultline_figure::ownership::Colour;
+use faultline_scenario::run::Scene;
 use faultline_scenario::words::instant;
 use faultline_sim::trace::NodeId;
 use faultline_text::{Language, Text, say};
@@ -12,7 +13,7 @@ pub(super) const MUTED: Style = Style { class: "key tiny", size: 11.0 };
 pub(super) const STRONG: Style = Style { class: "name small", size: 12.0 * BOLD };
 
 pub(crate) struct Canvas<'a> {
-    pub run: &'a Run,
+    pub run: &'a ShownRun,
     pub language: Language,
     pub svg: String,
     pub description: Vec<String>,
@@ -21,7 +22,7 @@ pub(crate) struct Canvas<'a> {
 }
 
 impl<'a> Canvas<'a> {
-    pub fn new(run: &'a Run, language: Language) -> Canvas<'a> {
+    pub fn new(run: &'a ShownRun, language: Language) -> Canvas<'a> {
         Canvas { run, language, svg: String::new(), description: Vec::new(), competitors: Vec::new() }
     }
 

@@ -18,8 +18,8 @@ pub use subject::{Subject, Topic};
 use crate::flow::lanes::LANE_GAP_PX_MIN;
 use crate::flow::ruler::RULER_RIGHT_PX;
 use crate::flow::{Area, Orientation, Point};
+use faultline_figure::ShownRun;
 use faultline_figure::subject::is_optional;
-use faultline_scenario::run::Run;
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) enum Size {
@@ -73,7 +73,7 @@ pub struct Dock {
 
 impl Dock {
     /// The room in a picture of this size; none if the flow would be left with too little.
-    pub fn of(run: &Run, orientation: Orientation, (width, height): (f64, f64)) -> Option<Dock> {
+    pub fn of(run: &ShownRun, orientation: Orientation, (width, height): (f64, f64)) -> Option<Dock> {
         let kind = Kind::of(run)?;
         let is_down = orientation == Orientation::Down;
         if kind == Kind::Ring && !is_down {

@@ -3,7 +3,8 @@
 use super::canvas::{self, Canvas};
 use super::{Dock, Kind, Size, queue, ring, shards, sum, tables, views};
 use crate::flow::{Area, FlowLayout, Layout, Orientation};
-use faultline_scenario::run::{Run, Scene};
+use faultline_figure::ShownRun;
+use faultline_scenario::run::Scene;
 use faultline_sim::show::Panel;
 use faultline_text::{Language, Text};
 
@@ -32,7 +33,7 @@ impl Painter {
 
     pub(crate) fn draw_in(
         &mut self,
-        run: &Run,
+        run: &ShownRun,
         language: Language,
         kind: Kind,
         room: (Area, f64),

@@ -5,8 +5,8 @@ use crate::colour::{filled, stroked};
 use crate::flow::Area;
 use crate::path::Path;
 use crate::svg;
-use faultline_scenario::outline::{Arrow, Leg, Lifeline};
-use faultline_scenario::ownership::Colour;
+use faultline_figure::outline::{Arrow, Leg, Lifeline};
+use faultline_figure::ownership::Colour;
 
 /// Half the height of an arrow with its head.
 pub(super) const REACH_PX: f64 = 5.0;

@@ -1,8 +1,8 @@
 //! The horizontal layout: a gutter for numbers and times, and the columns.
 
 use super::header;
-use faultline_scenario::outline::Column;
-use faultline_scenario::ownership::Colour;
+use faultline_figure::outline::Column;
+use faultline_figure::ownership::Colour;
 use faultline_text::Language;
 
 /// Below this width, the gutter has no room for times.

@@ -6,7 +6,7 @@ use crate::colour::filled;
 use crate::flow::Area;
 use crate::svg::{self, Style};
 use crate::text_metrics::is_han;
-use faultline_scenario::outline::Column;
+use faultline_figure::outline::Column;
 
 const PADDING_PX: f64 = 4.0;
 const GAP_PX: f64 = 3.0;

@@ -5,8 +5,8 @@ use crate::colour::filled;
 use crate::flow::Area;
 use crate::path::Path;
 use crate::svg;
+use faultline_figure::outline::Lifeline;
 use faultline_protocol::card::BandKind;
-use faultline_scenario::outline::Lifeline;
 use faultline_sim::recorder::Status;
 
 const BAR_PX: f64 = 6.0;

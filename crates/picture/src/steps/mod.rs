@@ -1,4 +1,4 @@
-//! Steps: a run's [outline](faultline_scenario::outline) as a numbered sequence diagram.
+//! Steps: a run's [outline](faultline_figure::outline) as a numbered sequence diagram.
 //!
 //! Nodes are columns and time runs down. Each row is a strip of its own, in which labels, the arrow and the effects are
 //! stacked, so nothing can overlap and a long label wraps. The page lists the strips, and a [layout](crate::layout) stacks them.
@@ -18,7 +18,7 @@ pub(crate) mod verdict;
 pub use strip::Strip;
 
 use crate::svg::moved;
-use faultline_scenario::outline::{Outline, Row};
+use faultline_figure::outline::{Outline, Row};
 use faultline_scenario::words::instant;
 use faultline_text::Language;
 use grid::Grid;

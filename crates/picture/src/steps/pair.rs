@@ -6,10 +6,10 @@ use super::stage::subject_strip;
 use super::strip::{Block, PADDING_PX, SMALL_STRONG, STRONG};
 use super::{Strip, WIDTH_PX_MIN, difference, header, verdict};
 use crate::panel::{Subject, Topic};
+use faultline_figure::outline::{Ending, Row, RowKind};
 use faultline_figure::pair::{Pair, Side};
 use faultline_figure::subject::suited_to;
 use faultline_scenario::link::Picture;
-use faultline_scenario::outline::{Ending, Row, RowKind};
 use faultline_text::Language;
 
 /// The least width of a side, and of each of its columns.

@@ -5,7 +5,7 @@ use super::{Grid, Strip, arrow, lifelines, moved, tags, verdict};
 use crate::colour::filled;
 use crate::flow::Area;
 use crate::svg::{self, Style};
-use faultline_scenario::outline::{Arrow, Leg, Lifeline, Row, RowKind, titled};
+use faultline_figure::outline::{Arrow, Leg, Lifeline, Row, RowKind, titled};
 use faultline_scenario::words::{finest_time, instant};
 use faultline_sim::payload::Tone;
 use faultline_sim::time::{Instant, Span};

@@ -8,10 +8,10 @@ use crate::panel::Subject;
 use crate::path::written;
 use crate::svg::{self, ColourScheme, Document};
 use faultline_figure::Resolved;
+use faultline_figure::ShownRun;
+use faultline_figure::outline::Outline;
 use faultline_figure::pair::Pair;
 use faultline_scenario::link::Picture;
-use faultline_scenario::outline::Outline;
-use faultline_scenario::run::Run;
 use faultline_sim::trace::EventIndex;
 use faultline_text::Language;
 
@@ -37,7 +37,7 @@ pub struct Stage {
 }
 
 impl Stage {
-    pub fn of(run: &Run, outline: &Outline, width: f64, language: Language) -> Stage {
+    pub fn of(run: &ShownRun, outline: &Outline, width: f64, language: Language) -> Stage {
         let width = width.max(WIDTH_PX_MIN);
         let useful = (GUTTER_PX + outline.columns.len() as f64 * PITCH_PX_MAX).max(STEPS_PX_MIN);
         let is_subject_beside = width >= BESIDE_PX;
@@ -62,7 +62,7 @@ pub fn subject_below(figure: &Resolved, width: f64) -> Option<Subject> {
 }
 
 /// The height that an embed of this width needs for the steps, or for the subject alone.
-pub fn height(run: &Run, picture: Picture, width: f64, language: Language) -> f64 {
+pub fn height(run: &ShownRun, picture: Picture, width: f64, language: Language) -> f64 {
     let event = run.outline().opening_event(run, picture);
     let height_of = |subject: Subject| subject_strip(&subject, (run, event), width, language).height;
     if picture == Picture::Subject {
@@ -76,7 +76,7 @@ pub fn height(run: &Run, picture: Picture, width: f64, language: Language) -> f6
 }
 
 /// The same for a pair.
-pub fn pair_height(run: &Run, other: &Run, width: f64, language: Language) -> f64 {
+pub fn pair_height(run: &ShownRun, other: &ShownRun, width: f64, language: Language) -> f64 {
     let picture = PairPicture::of(&Pair::of(run, run.outline(), other), width, language);
     (picture.height() + SCROLL_MARGIN_PX).min(EMBED_PX_MAX)
 }
@@ -84,7 +84,7 @@ pub fn pair_height(run: &Run, other: &Run, width: f64, language: Language) -> f6
 /// The subject at one event, centred in this width.
 pub(crate) fn subject_strip(
     subject: &Subject,
-    (run, event): (&Run, EventIndex),
+    (run, event): (&ShownRun, EventIndex),
     width: f64,
     language: Language,
 ) -> Strip {
@@ -97,7 +97,7 @@ pub(crate) fn subject_strip(
 }
 
 /// The frame on which a run's page opens: as much of its figure as fits into this size. It needs the page's style sheet.
-pub fn opening(run: &Run, language: Language, size: (f64, f64)) -> String {
+pub fn opening(run: &ShownRun, language: Language, size: (f64, f64)) -> String {
     let [w, h] = [size.0, size.1].map(written);
     let elements = frame(run, language, size, Scrolling::None);
     format!(
@@ -106,7 +106,7 @@ pub fn opening(run: &Run, language: Language, size: (f64, f64)) -> String {
 }
 
 /// A standalone file in the light theme, which has the decisive event in view.
-pub fn preview(run: &Run, language: Language, size: (f64, f64)) -> String {
+pub fn preview(run: &ShownRun, language: Language, size: (f64, f64)) -> String {
     let document = Document { size, language, title: "", address: "" };
     document.write(&frame(run, language, size, Scrolling::WholeRows), ColourScheme::Light, "")
 }
@@ -118,7 +118,7 @@ enum Scrolling {
     WholeRows,
 }
 
-fn frame(run: &Run, language: Language, (width, height): (f64, f64), scrolling: Scrolling) -> String {
+fn frame(run: &ShownRun, language: Language, (width, height): (f64, f64), scrolling: Scrolling) -> String {
     let outline = run.outline();
     let picture = suited_to(run);
     let decisive = outline.opening_event(run, picture);

@@ -6,7 +6,7 @@ use crate::colour::filled;
 use crate::flow::Area;
 use crate::path::Path;
 use crate::svg;
-use faultline_scenario::outline::{Effect, titled};
+use faultline_figure::outline::{Effect, titled};
 
 const POINTER_PX: f64 = 4.0;
 const GAP_PX: f64 = 2.0;

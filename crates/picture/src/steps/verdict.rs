@@ -4,7 +4,7 @@ use super::Strip;
 use super::strip::{Block, INSET_PX, LABEL, PADDING_PX, STRONG};
 use crate::flow::Area;
 use crate::svg;
-use faultline_scenario::outline::{Ending, Row};
+use faultline_figure::outline::{Ending, Row};
 use faultline_text::Language;
 
 /// Those of its box, and of its heading.

@@ -1,6 +1,6 @@
 //! The Cause column of the event table.
 
-use faultline_scenario::run::Run;
+use faultline_figure::ShownRun;
 use faultline_sim::trace::{EventIndex, FaultIndex, Step, StepIndex, StepKind};
 
 /// The cause of an event.
@@ -19,7 +19,7 @@ pub struct Causes {
 }
 
 impl Causes {
-    pub fn of_run(run: &Run) -> Causes {
+    pub fn of_run(run: &ShownRun) -> Causes {
         let mut origins = vec![StepIndex::MAX; run.trace.locals.len()];
         for (index, step) in run.trace.steps.iter().enumerate() {
             if let StepKind::Write(local) | StepKind::Set(local) = step.kind {
@@ -30,7 +30,7 @@ impl Causes {
     }
 
     /// The cause of an event, if it has one.
-    pub fn of(&self, run: &Run, event: EventIndex) -> Option<Cause> {
+    pub fn of(&self, run: &ShownRun, event: EventIndex) -> Option<Cause> {
         let trace = &run.trace;
         match trace.event(event).kind {
             StepKind::Deliver(message) | StepKind::Lose(message, _) => {

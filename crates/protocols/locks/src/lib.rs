@@ -37,14 +37,14 @@ mod tests {
     use crate::components::locking::property::NO_STALE_WRITE;
     use faultline_check::Verdict;
     use faultline_protocol::prelude::*;
-    use faultline_scenario::run::Run;
+    use faultline_testkit::ShownRun;
 
     faultline_testkit::family_helpers!(super::PROTOCOLS);
 
     #[test]
     fn the_storage_shows_stale_data_from_the_event_at_which_the_property_is_violated() {
         for listed in FAMILY.scenarios() {
-            let run = Run::of(listed.scenario());
+            let run = ShownRun::of(listed.scenario());
             let violated = run.verdicts.iter().find_map(|result| match result.verdict {
                 Verdict::Violated { at, .. } if result.property.id == NO_STALE_WRITE.id => Some(at),
                 _ => None,
@@ -56,7 +56,7 @@ mod tests {
 
     #[test]
     fn a_paused_holder_has_a_false_belief_from_the_moment_its_ttl_expires() {
-        let run = run("1/redis-lock-pause");
+        let run = ShownRun::from(run("1/redis-lock-pause"));
         let bands = run.story().bands.iter().filter(|span| span.node == NodeId(0));
         let bands: Vec<(BandKind, u64)> = bands.map(|span| (span.band.kind, span.from.as_micros())).collect();
         assert_eq!(bands, [(BandKind::Held, 2_000), (BandKind::FalseBelief, 30_001_000)]);

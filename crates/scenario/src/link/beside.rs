@@ -20,7 +20,7 @@ pub fn write(scenario: &Scenario, spec: Option<&'static ScenarioSpec>) -> String
         |spec: &&ScenarioSpec| scenario.about.as_ref().is_some_and(|about| about.property == spec.about);
     let mut link = Link { scenario_spec: spec.filter(has_same_headline), ..Link::of(scenario.clone()) };
     // The outer link's edits are those of the pair.
-    link.scenario.values.set_figure_edits(None);
+    link.scenario.figure_edits = None;
 
     let link = link.to_string();
     let nested = link.strip_prefix(VERSION).and_then(|rest| rest.strip_prefix('/')).unwrap_or(&link);

@@ -50,7 +50,10 @@ pub enum Only {
     Panel,
 }
 
-/// The key of the user's [edits of the figure](crate::figure_edits). No parameter's key has this form.
+/// The most bytes in the value of [`FIGURE_EDITS`].
+pub const EDITS_BYTES_MAX: usize = 17 * 1024;
+
+/// The key of the user's edits of the figure. No parameter's key has this form.
 pub const FIGURE_EDITS: &str = "figure.edits";
 
 /// The `view` of an embed that shows its steps one by one. It is also a key, unless a parameter has this name.
@@ -72,7 +75,7 @@ const COMPARISON_VIEW: &str = "compare";
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Picture {
-    /// A numbered sequence diagram of the run's [outline](crate::outline).
+    /// A numbered sequence diagram of the run's outline.
     Steps,
     /// A space-time diagram.
     Timeline,
@@ -80,7 +83,7 @@ pub enum Picture {
     Subject,
     /// The system at the playhead: its nodes, timers and messages in flight.
     Live,
-    /// The run beside another: the link's `beside`, or else its [counterpart](Run::counterpart).
+    /// The run beside another: the link's `beside`, or else its counterpart.
     Pair,
 }
 
@@ -195,8 +198,8 @@ impl Link {
     pub fn diagram(&self) -> Option<Picture> {
         let has_other = self.beside.is_some() || !self.compare.is_empty();
         let compares = has_other && (self.picture.is_none() || self.view.iter().any(|view| view == COMPARISON_VIEW));
-        let values = &self.scenario.values;
-        let edited = (values.figure_edits().is_some() && !values.is_sandbox()).then_some(Picture::Steps);
+        let Scenario { values, figure_edits, .. } = &self.scenario;
+        let edited = (figure_edits.is_some() && !values.is_sandbox()).then_some(Picture::Steps);
         if compares { Some(Picture::Pair) } else { self.picture.or(edited) }
     }
 
@@ -250,7 +253,7 @@ impl PartialEq for Link {
     fn eq(&self, other: &Link) -> bool {
         let ids = |link: &Link| link.compare.iter().map(|protocol| protocol.id()).collect::<Vec<_>>();
         self.scenario == other.scenario
-            && self.scenario.values.figure_edits() == other.scenario.values.figure_edits()
+            && self.scenario.figure_edits.as_ref() == other.scenario.figure_edits.as_ref()
             && self.scenario_spec.map(|spec| spec.id) == other.scenario_spec.map(|spec| spec.id)
             && self.at == other.at
             && self.play == other.play

@@ -43,7 +43,7 @@ impl Position {
         }
     }
 
-    pub(super) fn read(value: InputSlice) -> Read<Position> {
+    pub fn read(value: InputSlice) -> Read<Position> {
         let (time, number) = ordinal(value)?;
         // `*1` is the first event, and no ordinal the last.
         let has_ordinal = time.text() != value.text();

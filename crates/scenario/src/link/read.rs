@@ -1,12 +1,12 @@
 //! The link parser. Its work is bounded, and each error gives the invalid part, its position and a fix.
 
+use super::EDITS_BYTES_MAX;
 use super::{
     BYTES_MAX, FIGURE_EDITS, KEYS, Link, Only, Picture, Position, REVEAL, Range, SECTION_BYTES_MAX, SECTIONS_MAX,
     beside, faults_of,
 };
 use crate::assumed::{self, Assumed};
 use crate::catalogue::{Catalogue, scenarios_of};
-use crate::figure_edits::encoding::ENCODED_MAX;
 use crate::notation::{FAULTS, Notation, is_fault_key};
 use crate::{About, Scenario, program};
 use faultline_link::Theme;
@@ -45,7 +45,7 @@ impl Link {
 fn with_figure_cut(text: &str) -> Option<String> {
     let (before, rest) = text.split_once(FIGURE_EDITS)?;
     let (value, after) = rest.split_at(rest.find('&').unwrap_or(rest.len()));
-    let kept = value.get(..ENCODED_MAX + 2).filter(|kept| kept.len() < value.len())?;
+    let kept = value.get(..EDITS_BYTES_MAX + 2).filter(|kept| kept.len() < value.len())?;
     Some([before, FIGURE_EDITS, kept, after].concat())
 }
 
@@ -204,7 +204,7 @@ fn read_option(
         "play" => link.play = Some(read_range(value)?),
         "view" => link.view.extend(read_sections(value)?),
         REVEAL => link.view.extend(one_of(value, &[("1", Some(REVEAL)), ("0", None)])?.map(str::to_owned)),
-        FIGURE_EDITS => link.scenario.values.set_figure_edits(Some(read_figure_edits(value).into())),
+        FIGURE_EDITS => link.scenario.figure_edits = Some(read_figure_edits(value).into()),
         "compare" => link.compare = read_protocols(value, catalogue)?,
         "beside" => link.beside = Some(beside::read(value, catalogue)?),
         "lang" => {

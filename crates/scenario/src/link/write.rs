@@ -97,7 +97,7 @@ impl Link {
             parts.push(format!("digest={digest:08x}"));
         }
         // Last, so that the rest stays readable.
-        parts.extend(self.scenario.values.figure_edits().map(|encoded| format!("{FIGURE_EDITS}={encoded}")));
+        parts.extend(self.scenario.figure_edits.as_ref().map(|encoded| format!("{FIGURE_EDITS}={encoded}")));
         parts.extend(self.scenario.own_source().map(|source| format!("{CODE}={}", source.encoded())));
         parts
     }

@@ -14,7 +14,7 @@ const DROPS_MAX: usize = 2;
 const NODES_MAX: usize = 2;
 
 /// The faults, each timed to precede every other event. A message is dropped when it would arrive.
-pub(super) fn suggested(run: &Run, driver: &Driver, listed: &[Choice]) -> Vec<Fault> {
+pub fn suggested(run: &Run, driver: &Driver, listed: &[Choice]) -> Vec<Fault> {
     let world = driver.world();
     if run.scenario.faults.len() >= FAULTS_MAX {
         return Vec::new();

@@ -30,11 +30,11 @@ mod read;
 pub(super) mod tests;
 mod write;
 
-pub(crate) use read::ordinal;
+pub use read::ordinal;
 
 pub use order::ACTIONS;
 
-pub(crate) use write::qualified_kind;
+pub use write::qualified_kind;
 
 use faultline_link::parsing::{InputSlice, Read};
 use faultline_protocol::Protocol;
@@ -44,7 +44,7 @@ use faultline_sim::time::Instant;
 use faultline_sim::topology::Topology;
 use faultline_sim::trace::NodeId;
 
-pub(crate) const RESET: &str = "reset";
+pub const RESET: &str = "reset";
 
 /// Every fault's key with an example, in the order in which the fault list offers them.
 pub const FAULTS: [(&str, &str); 16] = [

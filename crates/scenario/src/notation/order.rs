@@ -22,7 +22,7 @@ impl Notation<'_> {
     }
 
     /// `c:prepare.1:p1`, `timer:c:votes.1`
-    pub(super) fn action_name(&self, action: &Scheduled) -> String {
+    pub fn action_name(&self, action: &Scheduled) -> String {
         match action {
             Scheduled::Arrives(name) => self.message_name(name),
             Scheduled::Fires { node, kind, subject } => {
@@ -34,7 +34,7 @@ impl Notation<'_> {
         }
     }
 
-    pub(crate) fn knows_nodes_of_action(&self, action: &Scheduled) -> bool {
+    pub fn knows_nodes_of_action(&self, action: &Scheduled) -> bool {
         let known = |node: &NodeId| node.index() < self.topology.nodes.len();
         match action {
             Scheduled::Arrives(name) => known(&name.from) && known(&name.to),
@@ -46,7 +46,7 @@ impl Notation<'_> {
     }
 
     /// Parses a schedule of at most [`SCHEDULE_MAX`] actions.
-    pub(crate) fn read_schedule(&self, value: InputSlice) -> Read<Schedule> {
+    pub fn read_schedule(&self, value: InputSlice) -> Read<Schedule> {
         let mut slices = value.split_all(',').peekable();
         let prefix = slices.next_if(|slice| slice.text().starts_with('@'));
         let from = match prefix.and_then(|slice| slice.split('@')) {
@@ -67,7 +67,7 @@ impl Notation<'_> {
     }
 
     /// `c:prepare.1:p1@12ms`, or `c:prepare.1:p1@12ms*2` for the second action at that instant
-    pub(super) fn first(&self, value: InputSlice) -> Read<Fault> {
+    pub fn first(&self, value: InputSlice) -> Read<Fault> {
         let (action, when) = value.split('@').ok_or_else(|| super::read::incomplete("first", value))?;
         let (at, ordinal) = super::read::ordinal(when)?;
         Ok(Fault::First { action: self.action(action)?, at: self.instant(at)?, after: ordinal - 1 })

@@ -17,7 +17,7 @@ use faultline_text::say;
 const SESSIONS_MAX: u64 = 200;
 
 impl Notation<'_> {
-    pub(crate) fn read_fault(&self, key: InputSlice, value: InputSlice) -> Read<Fault> {
+    pub fn read_fault(&self, key: InputSlice, value: InputSlice) -> Read<Fault> {
         let keys = FAULTS.iter().map(|(key, _)| *key);
         match migration::key(key.text(), keys.clone()).unwrap_or(key.text()) {
             "crash" => self.target(value).map(|(node, point)| Fault::Crash { node, injection_point: point }),
@@ -110,7 +110,7 @@ impl Notation<'_> {
     }
 
     /// A node ID, such as `p1`.
-    pub(super) fn node(&self, slice: InputSlice) -> Read<NodeId> {
+    pub fn node(&self, slice: InputSlice) -> Read<NodeId> {
         self.topology.named(slice.text()).ok_or_else(|| self.unknown_node(slice))
     }
 
@@ -136,7 +136,7 @@ impl Notation<'_> {
     }
 
     /// `12ms`, or `now` after [`Notation::with_now`]
-    pub(super) fn instant(&self, slice: InputSlice) -> Read<Instant> {
+    pub fn instant(&self, slice: InputSlice) -> Read<Instant> {
         match self.now {
             Some(now) if slice.text() == "now" => Ok(now),
             _ => slice.time(),
@@ -186,7 +186,7 @@ impl Notation<'_> {
     }
 
     /// `commit.1`, or `commit` without a subject
-    pub(super) fn kind_and_subject(&self, slice: InputSlice) -> Read<(&'static str, Subject)> {
+    pub fn kind_and_subject(&self, slice: InputSlice) -> Read<(&'static str, Subject)> {
         let (kind, subject) = match slice.split('.') {
             Some((kind, subject)) => (kind, Subject(subject.number(0, u64::from(u32::MAX))? as u32)),
             None => (slice, Subject::NONE),
@@ -218,7 +218,7 @@ impl Notation<'_> {
     }
 
     /// `c:commit.1:p1*2`
-    pub(super) fn message(&self, slice: InputSlice) -> Read<MessageName> {
+    pub fn message(&self, slice: InputSlice) -> Read<MessageName> {
         let (named, ordinal) = ordinal(slice)?;
         let parts: Vec<InputSlice> = named.split_all(':').take(4).collect();
         let [from, what, to] = parts[..] else {
@@ -338,7 +338,7 @@ impl Notation<'_> {
 }
 
 /// Splits off an ordinal such as `*2`. The default is 1.
-pub(crate) fn ordinal(slice: InputSlice) -> Read<(InputSlice, u32)> {
+pub fn ordinal(slice: InputSlice) -> Read<(InputSlice, u32)> {
     match slice.split_last('*') {
         Some((rest, ordinal)) => Ok((rest, ordinal.number(1, u64::from(u32::MAX))? as u32)),
         None => Ok((slice, 1)),
@@ -365,7 +365,7 @@ fn example(key: &str) -> &'static str {
     FAULTS.iter().find(|(known, _)| *known == key).map_or("", |(_, example)| example)
 }
 
-pub(super) fn incomplete(key: &str, value: InputSlice) -> Box<ParseError> {
+pub fn incomplete(key: &str, value: InputSlice) -> Box<ParseError> {
     let example = example(key);
     value.bad(Text::new("incomplete fault", "故障描述不完整"), say!("Example: {example}", "示例：{example}"))
 }

@@ -211,7 +211,7 @@ fn action() -> impl Strategy<Value = Scheduled> {
     ]
 }
 
-pub(crate) fn fault() -> impl Strategy<Value = Fault> {
+pub fn fault() -> impl Strategy<Value = Fault> {
     let lasting = || prop::option::of(span());
     prop_oneof![
         target().prop_map(|(node, point)| Fault::Crash { node, injection_point: point }),

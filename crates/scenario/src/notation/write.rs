@@ -113,7 +113,7 @@ impl Notation<'_> {
         }
     }
 
-    pub(super) fn name(&self, node: NodeId) -> &'static str {
+    pub fn name(&self, node: NodeId) -> &'static str {
         self.topology.name(node)
     }
 
@@ -122,7 +122,7 @@ impl Notation<'_> {
     }
 }
 
-pub(crate) fn qualified_kind(kind: &str, subject: Subject) -> String {
+pub fn qualified_kind(kind: &str, subject: Subject) -> String {
     if subject == Subject::NONE { kind.to_owned() } else { format!("{kind}.{}", subject.0) }
 }
 

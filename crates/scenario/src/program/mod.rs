@@ -81,7 +81,7 @@ pub fn erased_evidence(scenario: &Scenario) -> Vec<Warning> {
 }
 
 /// The program that a link's `code` carries.
-pub(crate) fn read(path: InputSlice, code: Option<InputSlice>, catalogue: Catalogue) -> Read<&'static dyn Protocol> {
+pub fn read(path: InputSlice, code: Option<InputSlice>, catalogue: Catalogue) -> Read<&'static dyn Protocol> {
     let decoded = |code: InputSlice| {
         faultline_link::packing::unpack(code.text(), faultline_program::SOURCE_BYTES).ok_or_else(|| {
             code.bad(

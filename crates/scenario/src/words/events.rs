@@ -68,7 +68,7 @@ impl Words<'_> {
         self.node_event(node, Text::new("starts", "启动"))
     }
 
-    pub(super) fn first(&self, action: &Scheduled, at: Instant) -> Text {
+    pub fn first(&self, action: &Scheduled, at: Instant) -> Text {
         let what = self.action(action);
         let at = exactly(at);
         say!("At {at}, schedule this event first: {what}", "{at} 时优先调度：{what:#}")

@@ -3,13 +3,13 @@
 use crate::interview::Alternatives;
 use faultline_chapters::live::Outcome;
 use faultline_chapters::{Chapter, asking};
+use faultline_figure::ShownRun;
 use faultline_figure::subject::suited_to;
 use faultline_link::parsing::Read;
 use faultline_picture::thumbnail::Thumbnail;
 use faultline_scenario::Scenario;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::{LESSON, Link, Only, Picture};
-use faultline_scenario::run::Run;
 use std::collections::BTreeMap;
 
 /// The run of a stage.
@@ -17,13 +17,13 @@ pub(super) struct Staged {
     /// The stage's ID, which also names its pictures.
     pub id: &'static str,
     pub link: Link,
-    pub run: Run,
+    pub run: ShownRun,
 }
 
 impl Staged {
     /// A first lesson has the plain flow. One about load or placement shows the system itself, unless its link names a picture.
     fn lesson(mut link: Link) -> Staged {
-        let run = Run::of(link.scenario.clone());
+        let run = ShownRun::of(link.scenario.clone());
         link.picture.get_or_insert(if suited_to(&run) == Picture::Steps { Picture::Steps } else { Picture::Live });
         link.view.push(LESSON.to_owned());
         Staged { id: "calm", link, run }
@@ -31,7 +31,7 @@ impl Staged {
 
     /// Captions describe messages, so a run about load has the timeline beside its charts, unless its link names a picture.
     fn of(id: &'static str, mut link: Link) -> Staged {
-        let run = Run::of(link.scenario.clone());
+        let run = ShownRun::of(link.scenario.clone());
         link.picture.get_or_insert(if suited_to(&run) == Picture::Steps { Picture::Steps } else { Picture::Timeline });
         Staged { id, link, run }
     }

@@ -7,9 +7,9 @@ use crate::failure::Failure;
 use crate::prose::{with_code, without_code_marks};
 use crate::svg;
 use faultline_course::Track;
+use faultline_figure::ShownRun;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::Link;
-use faultline_scenario::run::Run;
 use faultline_text::{Text, say};
 use maud::html;
 
@@ -27,7 +27,7 @@ pub(super) fn files(
     let start = puzzle.link(edition.language);
     let link = Link::read(&start, Catalogue(&[])).map_err(|bad| failed(bad.sentence()))?;
     let solution = puzzle.solved_link(edition.language).map_err(|bad| failed(bad.sentence()))?;
-    let run = Run::of(link.scenario.clone());
+    let run = ShownRun::of(link.scenario.clone());
     let property = run.asked().map_or(&Text::NONE, |result| &result.property.title);
     let goal =
         say!("Violate “{property}” with as few faults as you can.", "用尽量少的故障，让“{property:#}”不再成立。");

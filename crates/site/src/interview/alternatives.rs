@@ -1,12 +1,12 @@
 //! A table of alternatives, with the measured result of each one's run.
 
 use crate::document::Document;
+use faultline_figure::ShownRun;
+use faultline_figure::measures::named;
 use faultline_index::interview::{STOPS, Table};
 use faultline_link::parsing::Read;
 use faultline_scenario::catalogue::Catalogue;
-use faultline_scenario::figures::named;
 use faultline_scenario::link::Link;
-use faultline_scenario::run::Run;
 use faultline_text::Text;
 use maud::{Markup, html};
 
@@ -20,7 +20,8 @@ impl Alternatives {
     /// None unless a stop has this ID.
     pub fn of_stop(id: &str, catalogue: Catalogue) -> Read<Vec<Alternatives>> {
         let measure = |table: &'static Table| {
-            let runs = table.rows.iter().map(|row| Link::read(row.run, catalogue).map(|link| Run::of(link.scenario)));
+            let runs =
+                table.rows.iter().map(|row| Link::read(row.run, catalogue).map(|link| ShownRun::of(link.scenario)));
             let results = runs.map(|run| Ok(results(&run?, table.results))).collect::<Read<_>>()?;
             Ok(Alternatives { table, results })
         };
@@ -57,7 +58,7 @@ impl Alternatives {
 }
 
 /// The verdicts and the measures that have these IDs.
-fn results(run: &Run, ids: &[&str]) -> Vec<Text> {
+fn results(run: &ShownRun, ids: &[&str]) -> Vec<Text> {
     let measures = run.measures();
     let result = |id: &&str| match run.verdicts.iter().find(|result| result.property.id == *id) {
         Some(result) => Some(run.verdict_text(result, run.len().saturating_sub(1)).clone()),

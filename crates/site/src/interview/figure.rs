@@ -5,12 +5,12 @@ use crate::document::Document;
 use crate::failure::Failure;
 use crate::svg;
 use faultline_export::Form;
+use faultline_figure::ShownRun;
 use faultline_figure::subject::suited_to;
 use faultline_index::interview::Figure;
 use faultline_link::parsing::Read;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::Link;
-use faultline_scenario::run::Run;
 use faultline_shop::Design;
 use faultline_text::Text;
 use maud::{Markup, html};
@@ -19,7 +19,7 @@ const WIDE: &str = "figure.svg";
 const SMALL: &str = "figure.small.svg";
 
 pub(super) enum Drawing {
-    Run(Box<(Link, Run)>),
+    Run(Box<(Link, ShownRun)>),
     Designs(Vec<Design>),
 }
 
@@ -31,7 +31,7 @@ impl Drawing {
             }
             Figure::Run(written) => {
                 let mut link = Link::read(written, catalogue)?.unframed();
-                let run = Run::of(link.scenario.clone());
+                let run = ShownRun::of(link.scenario.clone());
                 link.picture.get_or_insert_with(|| suited_to(&run));
                 Ok(Drawing::Run(Box::new((link, run))))
             }

@@ -5,10 +5,10 @@ use crate::tests::Built;
 use faultline_catalogue::CATALOGUE;
 use faultline_chapters::{CHAPTERS, Step};
 use faultline_export::{Export, Form};
+use faultline_figure::ShownRun;
+use faultline_figure::outline::{Outline, RowKind};
 use faultline_figure::subject::suited_to;
 use faultline_scenario::link::{Link, Picture};
-use faultline_scenario::outline::{Outline, RowKind};
-use faultline_scenario::run::Run;
 use faultline_sim::fault::Fault;
 use faultline_sim::trace::NodeId;
 use std::collections::BTreeSet;
@@ -51,7 +51,7 @@ fn every_fundamental_has_its_stop_in_order() {
 fn figure_text(lesson: &Lesson, document: &Document) -> String {
     let markup = match &lesson.drawing {
         figure::Drawing::Designs(_) => lesson.drawing.html(lesson.question, document).into_string(),
-        figure::Drawing::Run(drawn) => Export::of(&drawn.1, &drawn.0).unwrap().write(Form::Picture).unwrap(),
+        figure::Drawing::Run(drawn) => Export::of_shown(&drawn.1, &drawn.0).unwrap().write(Form::Picture).unwrap(),
     };
     let drawn = markup.rsplit("</style>").next().unwrap();
     let texts: Vec<&str> =
@@ -116,7 +116,7 @@ fn every_row_of_a_table_has_all_its_results() {
 }
 
 /// What is wrong with the picture at a caption. `previous` is the event of the one before.
-fn flaws(run: &Run, outline: &Outline, Step { event, words, .. }: &Step, previous: Option<u32>) -> Vec<String> {
+fn flaws(run: &ShownRun, outline: &Outline, Step { event, words, .. }: &Step, previous: Option<u32>) -> Vec<String> {
     let mut flaws = Vec::new();
     if outline.reached(*event) <= previous.map_or(0, |previous| outline.reached(previous)) {
         flaws.push("adds no row".to_owned());
@@ -137,7 +137,7 @@ fn a_first_lesson_has_the_plain_flow() {
     let mut problems = Vec::new();
     for Chapter { id, calm, .. } in chapters() {
         let link = Link::read(calm.run, KNOWN).unwrap();
-        let run = Run::of(link.scenario);
+        let run = ShownRun::of(link.scenario);
         let is_fault = |fault: &Fault| !matches!(fault, Fault::CustomFault { key: "join", .. });
         problems.extend(run.scenario.faults.iter().any(is_fault).then(|| format!("{id} has a fault")));
         if link.picture.unwrap_or(suited_to(&run)) != Picture::Steps {

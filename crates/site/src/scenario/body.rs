@@ -6,13 +6,14 @@ use crate::files::CHAPTERS_FOLDER;
 use crate::files::SCENARIOS;
 use crate::first_frame::{Sizes, caption, flow};
 use faultline_check::Verdict;
+use faultline_figure::ShownRun;
+use faultline_figure::measures::answering;
 use faultline_index::subjects::subject_of;
 use faultline_picture::steps::stage;
-use faultline_scenario::run::{PropertyVerdict, Run};
+use faultline_scenario::run::PropertyVerdict;
 use faultline_scenario::settings::non_default;
 use faultline_scenario::window::left_open;
 use faultline_sim::trace::EventIndex;
-use faultline_state::figures::answering;
 use faultline_state::headline::{Headline, Line, further_failures, unstated};
 use faultline_state::verdict::decided_at;
 use faultline_state::words;
@@ -28,7 +29,7 @@ const SIZES: Sizes = Sizes {
 
 /// The first frame, laid out like `src/ui/page/scenario/mod.rs`. Readers without scripts see the exported picture and all verdicts
 /// in place of the stage.
-pub(super) fn frame(page: &Page, run: &Run) -> Markup {
+pub(super) fn frame(page: &Page, run: &ShownRun) -> Markup {
     let edition = page.edition;
     let header = edition.header(edition.up(), SCENARIOS);
     html! {
@@ -64,15 +65,15 @@ pub(super) fn frame(page: &Page, run: &Run) -> Markup {
     }
 }
 
-fn opening_event(run: &Run) -> EventIndex {
+fn opening_event(run: &ShownRun) -> EventIndex {
     run.outline().opening_event(run, stage::suited_to(run))
 }
 
-fn ends_in_outcome(run: &Run) -> bool {
+fn ends_in_outcome(run: &ShownRun) -> bool {
     run.outline().ends_in_outcome(stage::suited_to(run))
 }
 
-fn outcome(run: &Run, edition: Edition) -> Markup {
+fn outcome(run: &ShownRun, edition: Edition) -> Markup {
     if !ends_in_outcome(run) {
         return chips(run, edition);
     }
@@ -80,7 +81,7 @@ fn outcome(run: &Run, edition: Edition) -> Markup {
 }
 
 /// The question and its answer.
-fn lead(page: &Page, run: &Run) -> Markup {
+fn lead(page: &Page, run: &ShownRun) -> Markup {
     let edition = page.edition;
     let figures = if ends_in_outcome(run) { Vec::new() } else { answering(run) };
     let chapter = subject_of(page.listed.scenario_spec.id).and_then(|(_, subject)| subject.chapter());
@@ -102,7 +103,7 @@ fn lead(page: &Page, run: &Run) -> Markup {
 }
 
 /// The verdicts of the whole run.
-fn chips(run: &Run, edition: Edition) -> Markup {
+fn chips(run: &ShownRun, edition: Edition) -> Markup {
     let Some(Headline { asked, also, more }) = Headline::of(run) else { return html! {} };
     let chip = |class: &str, line: &Line, is_upcoming: bool| {
         let (tone, detail) = line.detail(run, is_upcoming);

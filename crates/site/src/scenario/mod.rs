@@ -12,17 +12,17 @@ use crate::failure::Failure;
 use crate::files::SCENARIOS;
 use crate::shell::Shell;
 use crate::svg;
+use faultline_figure::ShownRun;
 use faultline_figure::subject::suited_to;
 use faultline_scenario::catalogue::Listed;
 use faultline_scenario::link::Link;
-use faultline_scenario::run::Run;
 use page::Page;
 use std::path::Path;
 
 /// The scenario's files in both languages: each one's path in the site, and its text.
 pub(crate) fn files(
     listed: Listed,
-    run: &Run,
+    run: &ShownRun,
     shell: &Shell,
     folder: &Path,
     base: Option<&str>,
@@ -71,7 +71,7 @@ mod tests {
     fn text_with_markup_stays_text() {
         let page = page(Some(MARKUP), Some("card.png"));
         let head = metadata::head(&page).into_string();
-        let body = body::frame(&page, &Run::of(page.listed.scenario())).into_string();
+        let body = body::frame(&page, &ShownRun::of(page.listed.scenario())).into_string();
         let oembed = metadata::oembed(&page, MARKUP);
         for html in [&head, &body, oembed["html"].as_str().unwrap()] {
             assert!(html.contains(ESCAPED) && !html.contains("<b>&amp;"), "{html}");

@@ -9,13 +9,13 @@ use super::exploring::inquiry::{self, SubmittedTask};
 use super::exploring::saved_run::SavedRun;
 use super::shared::Shared;
 use super::{Browser, PlayerState, Route, ScenarioHandle, Section, State, Theme, partial_run, presenting};
+use faultline_figure::ShownRun;
+use faultline_figure::live::Guide;
 use faultline_figure::subject::suited_to;
 use faultline_figure::talk::Talk;
 use faultline_link::{Address, Route as Named};
 use faultline_scenario::catalogue::{Catalogue, Listed};
 use faultline_scenario::link::{self, Link, Picture};
-use faultline_scenario::live::Guide;
-use faultline_scenario::run::Run;
 use faultline_shop::Design;
 use faultline_sim::time::Instant;
 use faultline_text::{Language, Text};
@@ -232,7 +232,7 @@ fn open(state: &mut State, mut link: Link) {
     link.picture = link.diagram();
 
     let shown = &state.player.run.scenario;
-    let is_same_figure = *shown == link.scenario && shown.values.figure_edits() == link.scenario.values.figure_edits();
+    let is_same_figure = *shown == link.scenario && shown.figure_edits.as_ref() == link.scenario.figure_edits.as_ref();
     let same_run = state.route == Route::Scenario && is_same_figure && link.beside.is_none();
     let is_embed = stays_embedded(state);
     set_appearance(state, link.language, link.theme);
@@ -310,7 +310,7 @@ fn opens_in_first_try(state: &State, link: &Link) -> bool {
     let has_view = |wanted| link.view.iter().any(|key| key == wanted);
     let is_wanted = if state.frame.embedded { has_view(link::TRIES) } else { !has_view(link::CONTROLS) };
     let is_untouched = Guide::start(&link.scenario, 0).is_some_and(|guide| guide.leads(&state.player.run))
-        && link.scenario.values.figure_edits().is_none()
+        && link.scenario.figure_edits.is_none()
         && link.scenario.origin.is_some_and(|origin| origin.scenario().seed == link.scenario.seed);
     is_wanted && is_untouched && latest_instant(link).is_none() && state.player.is_live() && !state.tries().is_empty()
 }
@@ -338,7 +338,7 @@ fn seek_embed(state: &mut State, link: &Link) {
 }
 
 /// The first section that a link opens, of those that the run has.
-fn section_of(link: &Link, run: &Run) -> Option<Section> {
+fn section_of(link: &Link, run: &ShownRun) -> Option<Section> {
     link.view.iter().find_map(|key| Section::of(run).find(|section| section.key() == key))
 }
 
@@ -415,7 +415,7 @@ fn link_of(state: &State) -> Link {
     }
     // The recipient of a counterexample has no run of their own to compare it with.
     if player.saved_run.is_some() && state.chosen_picture() == Picture::Pair {
-        let is_implied = |other: &&Run| player.run.counterpart().is_some_and(|it| it.scenario == other.scenario);
+        let is_implied = |other: &&ShownRun| player.run.counterpart().is_some_and(|it| it.scenario == other.scenario);
         link.beside = player.other_run().filter(|other| !is_implied(other)).map(|other| other.scenario.clone());
     }
     link.play = (player.range != link::Range::default()).then_some(player.range);

@@ -62,7 +62,7 @@ fn a_position_beyond_a_partial_run_waits_for_the_rest() {
     assert!(partial_run::is_begun(&opened.player.run));
     assert!(of(&opened).ends_with("t=200s"), "{}", of(&opened));
 
-    let whole = Shared::new(Run::of(opened.player.run.scenario.clone()));
+    let whole = Shared::new(ShownRun::of(opened.player.run.scenario.clone()));
     let arrived = opened.after(Action::Arrived { whole: whole.clone(), took_micros: 0 }).unwrap();
     assert_eq!(arrived.player.cursor, whole.len() - 1);
 }

@@ -4,10 +4,10 @@ use super::purpose::{self, Purpose, Trial};
 use super::verbs::Verb;
 use crate::address::CATALOGUE;
 use crate::{PlayerState, ScenarioEdit};
+use faultline_figure::ShownRun;
+use faultline_figure::suggested;
 use faultline_protocol::entry::{SuggestedChange, Suggestion};
 use faultline_scenario::notation::Notation;
-use faultline_scenario::run::Run;
-use faultline_scenario::suggested;
 use faultline_scenario::words::Words;
 use faultline_sim::fault::{Fault, InjectionPoint};
 use faultline_sim::recorder::Status;
@@ -62,7 +62,7 @@ pub(super) fn open_change(player: &PlayerState, now: Instant, suggestion: &Sugge
     (is_restart || !is_applied(player, suggestion)).then_some(change)
 }
 
-fn may_apply(run: &Run, change: &ScenarioEdit) -> bool {
+fn may_apply(run: &ShownRun, change: &ScenarioEdit) -> bool {
     let ScenarioEdit::Add(faults) = change else { return true };
     faults.iter().all(|fault| suggested::may_apply(run, fault))
 }
@@ -105,7 +105,7 @@ fn is_same(one: &ScenarioEdit, other: &ScenarioEdit) -> bool {
 
 /// The instant that `now` means in a suggested fault. A failing run rests on its decisive event, which is often the crash itself, so
 /// there it means the instant by which the consequences have played out.
-pub fn suggested_at(run: &Run, playhead: EventIndex) -> Instant {
+pub fn suggested_at(run: &ShownRun, playhead: EventIndex) -> Instant {
     match run.key_events.last() {
         _ if playhead != run.story().decisive || run.story().note.is_none() => run.trace.event(playhead).at,
         Some(last) => run.trace.event(last.event).at,
@@ -114,7 +114,7 @@ pub fn suggested_at(run: &Run, playhead: EventIndex) -> Instant {
 }
 
 /// The edit that a suggestion makes at a given time; `None` if it would change nothing.
-pub fn read(run: &Run, at: Instant, suggestion: &Suggestion) -> Option<ScenarioEdit> {
+pub fn read(run: &ShownRun, at: Instant, suggestion: &Suggestion) -> Option<ScenarioEdit> {
     let scenario = &run.scenario;
     Some(match suggestion.change {
         SuggestedChange::Fault(text) => {

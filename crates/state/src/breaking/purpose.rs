@@ -6,11 +6,12 @@ use crate::edit::edit;
 use crate::shared::Shared;
 use crate::verdict::{PropertyStatus, at_end, changes, fails};
 use crate::{PlayerState, ScenarioEdit, ScenarioHandle, partial_run, playhead, words};
+use faultline_figure::ShownRun;
+use faultline_figure::difference::Edit;
 use faultline_protocol::entry::{SuggestedChange, Suggestion};
 use faultline_scenario::Scenario;
-use faultline_scenario::edits::Edit;
 use faultline_scenario::node_map::NodeMap;
-use faultline_scenario::run::{PropertyVerdict, Run};
+use faultline_scenario::run::PropertyVerdict;
 use faultline_scenario::untriggered::untriggered;
 use faultline_sim::fault::Fault;
 use faultline_sim::time::Instant;
@@ -138,7 +139,7 @@ fn trial(player: &PlayerState, now: Instant, suggestion: &Suggestion) -> Trial {
 }
 
 /// The run after a suggestion, if that applies.
-fn applied(player: &PlayerState, now: Instant, suggestion: &Suggestion) -> Option<Shared<Run>> {
+fn applied(player: &PlayerState, now: Instant, suggestion: &Suggestion) -> Option<Shared<ShownRun>> {
     let before = &player.run;
     let change = open_change(player, now, suggestion)?;
     let after = partial_run::begin(edit(before, &change).ok()?.scenario);
@@ -157,8 +158,9 @@ fn applied(player: &PlayerState, now: Instant, suggestion: &Suggestion) -> Optio
 }
 
 /// Whether an edit has changed anything that the page shows.
-pub fn differs(before: &Run, after: &Run) -> bool {
-    let verdicts = |run: &Run| run.verdicts.iter().map(|it| (it.property.id, it.verdict.word())).collect::<Vec<_>>();
+pub fn differs(before: &ShownRun, after: &ShownRun) -> bool {
+    let verdicts =
+        |run: &ShownRun| run.verdicts.iter().map(|it| (it.property.id, it.verdict.word())).collect::<Vec<_>>();
     // The same messages may leave the nodes in other states, such as with other locks.
     let has_other_state = || before.story().steps.iter().any(|event| before.scene(*event) != after.scene(*event));
     before.digest != after.digest
@@ -180,7 +182,7 @@ fn static_purpose(suggestion: &Suggestion) -> Option<Purpose> {
 }
 
 /// A suggestion's purpose, found by applying it at the decisive event.
-fn simulated_purpose(run: &Run, suggestion: &Suggestion) -> Purpose {
+fn simulated_purpose(run: &ShownRun, suggestion: &Suggestion) -> Purpose {
     let at = suggested_at(run, playhead::resting_event(run));
     let edited = read(run, at, suggestion).and_then(|change| edit(run, &change).ok());
     edited.map_or(Purpose::WhatIf, |edited| by_effect(run, &partial_run::begin(edited.scenario)))
@@ -189,7 +191,7 @@ fn simulated_purpose(run: &Run, suggestion: &Suggestion) -> Purpose {
 /// Classifies an edit by its effect on the verdicts. Making the asked property hold is a fix even at the cost of
 /// availability, which the headline then names. At the cost of data it is only a trade-off, and removing, weakening or
 /// avoiding a fault is no fix either.
-pub fn by_effect(before: &Run, after: &Run) -> Purpose {
+pub fn by_effect(before: &ShownRun, after: &ShownRun) -> Purpose {
     let earlier = |result: &PropertyVerdict| before.verdicts.iter().find(|was| was.property.id == result.property.id);
     let is_worse = |is: &PropertyVerdict| fails(is) && earlier(is).is_none_or(|was| at_end(is) < at_end(was));
     let harms = after.verdicts.iter().any(is_worse);
@@ -212,7 +214,7 @@ pub fn by_effect(before: &Run, after: &Run) -> Purpose {
 }
 
 /// Whether an edited run is complete and was hit by every fault of the original.
-fn has_same_faults(before: &Run, after: &Run) -> bool {
+fn has_same_faults(before: &ShownRun, after: &ShownRun) -> bool {
     let map = NodeMap { protocol: after.scenario.protocol, from: &before.topology, to: &after.topology };
     let is_kept = |fault| map.fault(fault).is_some_and(|fault| after.scenario.faults.contains(&fault));
     before.scenario.faults.iter().all(is_kept) && untriggered(after).next().is_none() && !partial_run::is_begun(after)

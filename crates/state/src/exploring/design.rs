@@ -6,10 +6,10 @@ use super::saved_run::{self, without_untriggered};
 use crate::program::text_of;
 use crate::shared::Shared;
 use crate::{Action, PlayerState, Route, ScenarioEdit, ScenarioHandle, State, live, partial_run};
+use faultline_figure::ShownRun;
+use faultline_figure::difference::carried_faults;
 use faultline_scenario::Scenario;
-use faultline_scenario::edits::carried_faults;
 use faultline_scenario::link::Picture;
-use faultline_scenario::run::Run;
 use faultline_scenario::untriggered::untriggered;
 use faultline_scenario::window::long_enough;
 use faultline_text::Text;
@@ -20,7 +20,7 @@ const FAULT_AVOIDED: Text = Text::new(
 );
 
 /// The user's own run, and the catalogue scenario that it began as.
-pub fn own_run(player: &PlayerState) -> (&Run, Option<ScenarioHandle>) {
+pub fn own_run(player: &PlayerState) -> (&ShownRun, Option<ScenarioHandle>) {
     player.saved_run.as_ref().map_or((&player.run, player.scenario_spec), |saved| (&saved.run, saved.entry))
 }
 
@@ -33,7 +33,7 @@ pub fn without_counterexample(player: &PlayerState) -> Scenario {
 
 /// Decides which run an action changes: a fix belongs to the design, and a fault to the run on the screen. For a change of a
 /// setting, it returns the counterexample to [`replay`].
-pub(crate) fn prepare(state: &mut State, action: &Action) -> Option<Shared<Run>> {
+pub(crate) fn prepare(state: &mut State, action: &Action) -> Option<Shared<ShownRun>> {
     match action {
         Action::Change(change) | Action::Inject(change) | Action::Try(_, change) => match change {
             ScenarioEdit::Set(..) => return drop_counterexample(state),
@@ -51,7 +51,7 @@ pub(crate) fn prepare(state: &mut State, action: &Action) -> Option<Shared<Run>>
 }
 
 /// Returns it, if only its faults distinguish it from the design.
-fn drop_counterexample(state: &mut State) -> Option<Shared<Run>> {
+fn drop_counterexample(state: &mut State) -> Option<Shared<ShownRun>> {
     let shown = state.player.run.clone();
     if state.player.saved_run.as_ref().is_some_and(|saved| saved.is_compared) {
         state.picture = Some(Picture::Pair);
@@ -74,7 +74,7 @@ fn drop_counterexample(state: &mut State) -> Option<Shared<Run>> {
 
 /// Shows the changed design under the faults of its last counterexample, so that the user sees whether it survives them.
 /// A fault that can no longer trigger is left out.
-pub(crate) fn replay(state: &mut State, counterexample: &Run) {
+pub(crate) fn replay(state: &mut State, counterexample: &ShownRun) {
     let design = state.player.run.scenario.clone();
     let mut added = carried_faults(counterexample, &state.player.run.topology);
     added.retain(|fault| !design.faults.contains(fault));

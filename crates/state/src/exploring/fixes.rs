@@ -8,11 +8,11 @@ use crate::history::History;
 use crate::shared::Shared;
 use crate::verdict::fails;
 use crate::{ScenarioEdit, partial_run};
+use faultline_figure::ShownRun;
 use faultline_protocol::entry::{SuggestedChange, Suggestion};
 use faultline_protocol::{Parameter, ParameterKind, Value};
 use faultline_scenario::Scenario;
 use faultline_scenario::catalogue::Listed;
-use faultline_scenario::run::Run;
 use faultline_sim::time::Instant;
 use faultline_text::{Text, say};
 
@@ -63,7 +63,7 @@ enum Source {
 #[derive(Clone)]
 pub(super) struct Candidates {
     pub property: &'static str,
-    counterexample: Shared<Run>,
+    counterexample: Shared<ShownRun>,
     /// The suggestions of the user's scenario.
     own: &'static [Suggestion],
     /// The most promising first.
@@ -202,20 +202,20 @@ fn leads_back(scenario: &Scenario, (key, value): Setting, history: &History) -> 
     })
 }
 
-fn edited(run: &Run, change: &ScenarioEdit) -> Option<Shared<Run>> {
+fn edited(run: &ShownRun, change: &ScenarioEdit) -> Option<Shared<ShownRun>> {
     edit(run, change).ok().map(|edited| partial_run::begin(edited.scenario))
 }
 
 /// The IDs of the properties that fail.
-fn failing(run: &Run) -> impl Iterator<Item = &'static str> {
+fn failing(run: &ShownRun) -> impl Iterator<Item = &'static str> {
     run.verdicts.iter().filter(|result| fails(result)).map(|result| result.property.id)
 }
 
-fn holds(run: &Run, property: &str) -> bool {
+fn holds(run: &ShownRun, property: &str) -> bool {
     !partial_run::is_begun(run) && run.verdicts.iter().any(|result| result.property.id == property && !fails(result))
 }
 
-fn setting_of(run: &Run, suggestion: &Suggestion) -> Option<ScenarioEdit> {
+fn setting_of(run: &ShownRun, suggestion: &Suggestion) -> Option<ScenarioEdit> {
     matches!(suggestion.change, SuggestedChange::Parameter(..)).then(|| read(run, Instant::START, suggestion))?
 }
 
@@ -234,7 +234,7 @@ fn fixes_scenario(listed: Listed, suggestion: &Suggestion, is_wanted: &dyn Fn(&s
     let after = setting_of(&before, suggestion).and_then(|change| edited(&before, &change));
     // Unlike `purpose::by_effect`, this does not require every fault to trigger: a later one may wait for the very event
     // that the fix prevents, such as an unsafe acknowledgement.
-    let meets_first_fault = |after: &Run| {
+    let meets_first_fault = |after: &ShownRun| {
         let faults = &after.scenario.faults;
         faults.len() == before.scenario.faults.len() && (faults.is_empty() || after.trace.applied(0))
     };

@@ -7,9 +7,9 @@ use crate::shared::Shared;
 use crate::{PlayerState, Route, ScenarioHandle, Section, State};
 use faultline_check::Property;
 use faultline_check::search::End;
+use faultline_figure::ShownRun;
 use faultline_scenario::Scenario;
 use faultline_scenario::link::Link;
-use faultline_scenario::run::Run;
 use faultline_search::default_search::Request;
 use faultline_search::fault_injection::{Counterexample, FAULTS_IN_ALL_MAX, FaultInjectionReport, SearchStatus};
 use faultline_sim::time::Instant;
@@ -61,7 +61,7 @@ pub struct Inquiry {
     pub number: u32,
     pub asked: SubmittedTask,
     /// The run on screen when the search started.
-    pub run: Shared<Run>,
+    pub run: Shared<ShownRun>,
     /// The phase.
     pub phase: SearchPhase,
     /// The latest report, if any.
@@ -83,7 +83,8 @@ impl SubmittedTask {
 
     /// A task about the user's own run.
     pub fn about(player: &PlayerState, task: impl FnOnce(&Link) -> Task) -> SubmittedTask {
-        let (Run { scenario, .. }, scenario_spec) = design::own_run(player);
+        let (run, scenario_spec) = design::own_run(player);
+        let scenario = &run.scenario;
         let task = task(&Link {
             scenario_spec: scenario_spec.map(|scenario_spec| scenario_spec.0),
             ..Link::of(scenario.clone())

@@ -7,8 +7,8 @@ use crate::variation::heading;
 use crate::verdict::fails;
 use crate::{Route, ScenarioHandle, State, address, partial_run};
 use faultline_check::{Property, Verdict};
+use faultline_figure::ShownRun;
 use faultline_scenario::link::{Link, Picture};
-use faultline_scenario::run::Run;
 use faultline_scenario::words::Words;
 use faultline_scenario::{About, Scenario};
 use faultline_search::fault_injection::Counterexample;
@@ -22,7 +22,7 @@ use std::rc::Rc;
 /// The user's run, saved while a counterexample is shown.
 #[derive(Clone)]
 pub struct SavedRun {
-    pub run: Shared<Run>,
+    pub run: Shared<ShownRun>,
     pub(super) entry: Option<ScenarioHandle>,
     event: EventIndex,
     at: Instant,
@@ -54,14 +54,14 @@ pub struct Opening {
 
 impl Opening {
     /// Its run, about the violated property, and without the user's faults that the added ones keep from triggering.
-    pub fn run(&self) -> Shared<Run> {
+    pub fn run(&self) -> Shared<ShownRun> {
         let run = partial_run::begin(Scenario { about: Some(About::only(self.property.id)), ..self.scenario.clone() });
         without_untriggered(&run).unwrap_or(run)
     }
 }
 
 /// The same run without the faults that never trigger in it, if it has any.
-pub(super) fn without_untriggered(run: &Run) -> Option<Shared<Run>> {
+pub(super) fn without_untriggered(run: &ShownRun) -> Option<Shared<ShownRun>> {
     let numbered = (0..).zip(&run.scenario.faults);
     let faults: Vec<_> = numbered.filter(|(index, _)| run.trace.applied(*index)).map(|(_, it)| it.clone()).collect();
     let has_some = faults.len() < run.scenario.faults.len() && !partial_run::is_begun(run);
@@ -178,7 +178,7 @@ pub fn leave(state: &mut State) {
 }
 
 /// Whether a fault of the current run is absent from the user's run.
-pub fn is_new(beside: Option<&SavedRun>, run: &Run, index: usize) -> bool {
+pub fn is_new(beside: Option<&SavedRun>, run: &ShownRun, index: usize) -> bool {
     let Some(beside) = beside else { return false };
     // A list may contain duplicates, so compare counts.
     let fault = &run.scenario.faults[index];
@@ -187,7 +187,7 @@ pub fn is_new(beside: Option<&SavedRun>, run: &Run, index: usize) -> bool {
 }
 
 /// The settings, seed and faults that differ from the user's run, each fault with the event that it triggers at.
-pub fn differences(beside: &SavedRun, run: &Run) -> Vec<(Text, Option<EventIndex>)> {
+pub fn differences(beside: &SavedRun, run: &ShownRun) -> Vec<(Text, Option<EventIndex>)> {
     let original = &beside.run.scenario;
     let scenario = &run.scenario;
     let words = Words::new(scenario.protocol, &run.topology);

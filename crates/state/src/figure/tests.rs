@@ -1,8 +1,8 @@
 use super::*;
 use crate::{Browser, Theme, address};
+use faultline_figure::outline::{Reason, Row};
 use faultline_protocol::Value;
 use faultline_protocol::annotation::{Annotation, Figure};
-use faultline_scenario::outline::{Reason, Row};
 use faultline_text::Language;
 
 fn page(link: &str) -> State {

@@ -11,11 +11,11 @@ use crate::edit::{edit, setting};
 use crate::partial_run::MAIN_THREAD_EVENTS_MAX;
 use crate::shared::Shared;
 use crate::{PlayerState, Route, ScenarioEdit, State, partial_run};
+use faultline_figure::ShownRun;
+use faultline_figure::live::{Applied, Guide, Input, Status, horizon};
 use faultline_protocol::sandbox::Try;
 use faultline_scenario::link::Picture;
-use faultline_scenario::live::{Applied, Guide, Input, Status, horizon};
 use faultline_scenario::notation::Notation;
-use faultline_scenario::run::Run;
 use faultline_scenario::words::Words;
 use faultline_scenario::{About, Scenario};
 use faultline_sim::fault::FAULTS_MAX;
@@ -90,7 +90,7 @@ fn demonstrate(state: &mut State, input: &Input, now: Instant) {
     state.player.seek(event);
 }
 
-fn simulate(player: &PlayerState, scenario: Scenario, now: Instant) -> Result<Shared<Run>, Text> {
+fn simulate(player: &PlayerState, scenario: Scenario, now: Instant) -> Result<Shared<ShownRun>, Text> {
     if player.cursor >= MAIN_THREAD_EVENTS_MAX {
         return Err(words::TOO_LATE);
     }
@@ -108,7 +108,7 @@ fn simulate(player: &PlayerState, scenario: Scenario, now: Instant) -> Result<Sh
 }
 
 /// `run` has the input.
-fn describe(run: &Run, input: &Input) -> Text {
+fn describe(run: &ShownRun, input: &Input) -> Text {
     let protocol = run.scenario.protocol;
     match (input, run.scenario.faults.last()) {
         (Input::Inject(_), Some(fault)) => Words::new(protocol, &run.topology).fault(fault),
@@ -209,7 +209,7 @@ impl PlayerState {
     }
 
     /// Replaces the run with one that has the same past. That is no edit.
-    fn continue_in(&mut self, run: Shared<Run>) {
+    fn continue_in(&mut self, run: Shared<ShownRun>) {
         let cursor = self.cursor;
         self.replace_run(run);
         self.seek(cursor);

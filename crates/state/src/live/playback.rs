@@ -3,10 +3,10 @@
 use super::Command;
 use crate::shared::Shared;
 use crate::{Action, PlayerState};
-use faultline_scenario::live::{
+use faultline_figure::ShownRun;
+use faultline_figure::live::{
     Choice, Controls, Guide, Input, Moment, Observer, Outcome, Pace, Status, Stop, Tool, last_fault,
 };
-use faultline_scenario::run::Run;
 use faultline_sim::time::Instant;
 use faultline_sim::trace::EventIndex;
 use faultline_text::Text;
@@ -29,7 +29,7 @@ pub struct Toolbar {
 
 /// Follows the player's run and event. Positions are those of [`Pace`].
 pub struct Playback {
-    run: Shared<Run>,
+    run: Shared<ShownRun>,
     event: EventIndex,
     pace: Pace,
     observer: Observer,
@@ -319,7 +319,7 @@ fn known_time(player: &PlayerState) -> Instant {
     if player.run.trace.event_at(warmed_up) == player.cursor { warmed_up } else { player.at() }
 }
 
-fn observe(observer: &mut Observer, run: &Run, event: EventIndex) -> (Moment, Toolbar) {
+fn observe(observer: &mut Observer, run: &ShownRun, event: EventIndex) -> (Moment, Toolbar) {
     let moment = observer.moment(run, event);
     let controls = observer.controls(run, event);
     (moment, Toolbar { tools: controls.toolbar(), recovery: controls.recovery(), heal: controls.heal() })

@@ -2,8 +2,8 @@
 
 use super::{Command, Playback};
 use crate::{Action, Browser, Route, Speed, State, Theme, address};
+use faultline_figure::live::{Grade, Input, Status, horizon};
 use faultline_scenario::link::Picture;
-use faultline_scenario::live::{Grade, Input, Status, horizon};
 use faultline_sim::trace::NodeId;
 use faultline_text::Language;
 

@@ -1,12 +1,12 @@
 //! Checks of what a protocol declares: IDs, text, parameters, links and suggestions.
 
 use super::text::{in_both_languages, is_id, is_name, named};
+use faultline_figure::ShownRun;
 use faultline_protocol::entry::SuggestedChange;
 use faultline_protocol::{ParameterKind, Protocol, Value, Values};
 use faultline_scenario::catalogue::{Catalogue, Listed};
 use faultline_scenario::link::{self, Link};
 use faultline_scenario::notation::Notation;
-use faultline_scenario::run::Run;
 use faultline_scenario::words::Words;
 use faultline_sim::time::Instant;
 use std::collections::BTreeSet;
@@ -144,7 +144,7 @@ pub fn suggestions_are_valid(catalogue: Catalogue) {
                 SuggestedChange::Fault(fault) => {
                     let topology = listed.protocol.topology(&scenario.values);
                     let notation = Notation::new(listed.protocol, &topology).with_now(Instant::START);
-                    let fault = faultline_scenario::suggested::with_node(fault, topology.nodes[0].name);
+                    let fault = faultline_figure::suggested::with_node(fault, topology.nodes[0].name);
                     notation.fault(&fault).unwrap_or_else(|bad| panic!("{id}: {}", bad.sentence()));
                 }
                 SuggestedChange::Instead(faults) => {
@@ -189,7 +189,7 @@ fn runs_with(protocol: &'static dyn Protocol, key: &'static str, value: Value) {
     let mut scenario = faultline_scenario::Scenario::of(protocol);
     scenario.values.set(key, value);
     if protocol.conflict(&scenario.values).is_none() {
-        let run = Run::of(scenario);
+        let run = ShownRun::of(scenario);
         assert!(!run.is_empty(), "{}: {key}={value}", protocol.id());
     }
 }

@@ -2,9 +2,10 @@
 
 use crate::{is_blessing, runs};
 use faultline_check::Verdict;
+use faultline_figure::ShownRun;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::notation::Notation;
-use faultline_scenario::run::{PropertyVerdict, Run};
+use faultline_scenario::run::PropertyVerdict;
 use faultline_scenario::transcript::{describe_event, write_ending};
 use faultline_scenario::untriggered::untriggered;
 use faultline_sim::trace::Step;
@@ -18,7 +19,7 @@ pub fn folder() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/golden")
 }
 
-fn golden_trace(run: &Run) -> String {
+fn golden_trace(run: &ShownRun) -> String {
     let event = |event| {
         let Step { at, node, .. } = run.trace.event(event);
         format!("{at} {} {}", run.topology.name(node), describe_event(run, event))

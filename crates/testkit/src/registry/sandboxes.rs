@@ -1,10 +1,10 @@
 //! What every sandbox must do.
 
 use super::text::{in_both_languages, named};
-use crate::{Catalogue, Player, Run, expanded, scenario};
+use crate::{Catalogue, Player, ShownRun, expanded, scenario};
+use faultline_figure::live::horizon::EVENTS_MAX;
+use faultline_figure::live::{Grade, Input, Pace, variants};
 use faultline_protocol::sandbox::{Control, Sandbox, TryKind};
-use faultline_scenario::live::horizon::EVENTS_MAX;
-use faultline_scenario::live::{Grade, Input, Pace, variants};
 use faultline_sim::fault::Fault;
 use faultline_sim::trace::Ending;
 use std::collections::BTreeSet;
@@ -103,7 +103,7 @@ pub fn every_try_has_its_result(catalogue: Catalogue) {
     assert!(problems.is_empty(), "{}", problems.concat());
 }
 
-fn assert_keeps_to_its_kind(sandbox: &Sandbox, index: usize, run: &Run, grade: Grade) {
+fn assert_keeps_to_its_kind(sandbox: &Sandbox, index: usize, run: &ShownRun, grade: Grade) {
     let script = &sandbox.tries[index];
     let what = format!("{}: {}", sandbox.spec.id, script.name);
     let kind = sandbox.lessons[index].kind;
@@ -134,7 +134,7 @@ fn assert_keeps_to_its_kind(sandbox: &Sandbox, index: usize, run: &Run, grade: G
     }
 }
 
-fn names(run: &Run, control: &Control) -> Vec<String> {
+fn names(run: &ShownRun, control: &Control) -> Vec<String> {
     let expanded = |name| expanded(run, name).to_string();
     match control {
         Control::Button(alternatives) => alternatives.iter().map(|(name, _)| expanded(name)).collect(),
@@ -150,7 +150,7 @@ pub fn a_sandbox_link_replays_random_play(catalogue: Catalogue) {
         let mut player = Player::open(catalogue, &link);
         let link = player.play_randomly(1, 16, &["Crash", "Pause", "Isolate"]).link();
 
-        let replayed = Run::of(scenario(catalogue, &link));
+        let replayed = ShownRun::of(scenario(catalogue, &link));
         assert_eq!((replayed.digest, replayed.ending), (player.run.digest, player.run.ending), "{link}");
         assert!(!replayed.outline().rows.is_empty(), "{link}");
         for scene in replayed.scenes().take(player.event() as usize) {

@@ -1,9 +1,9 @@
 //! Checks of the event on which a scenario opens, and of its annotations.
 
 use crate::{expanded, runs};
+use faultline_figure::ShownRun;
 use faultline_protocol::annotation::{Annotation, Name};
 use faultline_scenario::catalogue::Catalogue;
-use faultline_scenario::run::Run;
 use faultline_sim::trace::StepKind;
 use std::collections::BTreeSet;
 
@@ -24,7 +24,7 @@ pub fn every_scenario_rests_on_its_declared_event(catalogue: Catalogue) {
     }
 }
 
-fn with_names(run: &Run, annotation: &Annotation) -> Annotation {
+fn with_names(run: &ShownRun, annotation: &Annotation) -> Annotation {
     use Annotation::{Detail, Fold, Label, Note, Reason};
 
     let mut annotation = annotation.clone();

@@ -2,10 +2,10 @@
 
 use super::text::{in_both_languages, is_name, named};
 use crate::runs;
+use faultline_figure::ShownRun;
+use faultline_figure::wire::WireShownRun;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::Link;
-use faultline_scenario::run::Run;
-use faultline_scenario::wire::WireRun;
 use faultline_sim::trace::Trace;
 use std::collections::BTreeSet;
 
@@ -30,8 +30,8 @@ pub fn every_kind_in_a_trace_has_a_term(catalogue: Catalogue) {
 /// Payloads are not transferred from the worker, so measures and charts must be computed there.
 pub fn measures_and_charts_survive_worker_transfer(catalogue: Catalogue) {
     for protocol in catalogue.protocols() {
-        let run = Run::of(Link::read(&format!("1/{}", protocol.id()), catalogue).unwrap().scenario);
-        let arrived = WireRun::of(&run).into_run(run.scenario.clone()).unwrap();
+        let run = ShownRun::of(Link::read(&format!("1/{}", protocol.id()), catalogue).unwrap().scenario);
+        let arrived = WireShownRun::of(&run).into_run(run.scenario.clone()).unwrap();
         assert!(arrived.is_remote());
         assert_eq!(arrived.measures(), run.measures(), "{}", protocol.id());
         assert_eq!(arrived.charts(), run.charts(), "{}", protocol.id());

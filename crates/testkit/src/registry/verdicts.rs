@@ -3,10 +3,10 @@
 use super::text::{has_han, in_both_languages};
 use crate::runs;
 use faultline_check::{PropertyKind, Verdict, VerdictTexts};
+use faultline_figure::ShownRun;
 use faultline_protocol::{ParameterKind, Value};
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::program::NO_ERRORS;
-use faultline_scenario::run::Run;
 use std::collections::BTreeSet;
 
 pub fn every_property_has_its_expected_verdict(catalogue: Catalogue) {
@@ -129,7 +129,7 @@ pub fn each_mistake_causes_its_violation(catalogue: Catalogue) {
                 let mut fixed = listed.scenario();
                 fixed.values.set(parameter.key, Value::Choice(choices[0].key));
                 assert!(
-                    !is_violated(&Run::of(fixed), property),
+                    !is_violated(&ShownRun::of(fixed), property),
                     "{what}: {} breaks {property} without the mistake too",
                     listed.scenario_spec.id
                 );
@@ -139,7 +139,7 @@ pub fn each_mistake_causes_its_violation(catalogue: Catalogue) {
 }
 
 /// A liveness property that is still unmet at the end of the run counts as violated.
-fn is_violated(run: &Run, property: &str) -> bool {
+fn is_violated(run: &ShownRun, property: &str) -> bool {
     let mut result = run.verdicts.iter().filter(|result| result.property.id == property);
     result.any(|result| matches!(result.verdict, Verdict::Violated { .. } | Verdict::NotYet { .. }))
 }

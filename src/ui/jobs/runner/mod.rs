@@ -6,9 +6,10 @@ mod sliced;
 
 use crate::ui::chunks;
 use crate::ui::environment::now_ms;
+use faultline_figure::ShownRun;
 use faultline_scenario::Scenario;
 use faultline_scenario::link::Link;
-use faultline_scenario::run::{IncrementalRun, Run, Scene};
+use faultline_scenario::run::{IncrementalRun, Scene};
 use faultline_search::share::Share;
 use faultline_sim::driver::Limits;
 use faultline_sim::trace::EventIndex;
@@ -36,7 +37,7 @@ const EDIT_DELAY_MILLIS: u32 = 400;
 
 pub enum JobEvent {
     /// A finished run, with its wall-clock time.
-    RunFinished { run: Box<Run>, took_micros: u64 },
+    RunFinished { run: Box<ShownRun>, took_micros: u64 },
     /// The requested scene of the latest run.
     Scene(Box<Scene>),
     /// A task's partial or final result.
@@ -306,7 +307,7 @@ impl JobRunner {
             let on_event = this.0.borrow().on_event.clone();
             if done {
                 let took_micros = (took_millis * 1_000.0) as u64;
-                on_event.emit(JobEvent::RunFinished { run: Box::new(run_in_progress.finish()), took_micros });
+                on_event.emit(JobEvent::RunFinished { run: Box::new(run_in_progress.finish().into()), took_micros });
                 return;
             }
             let mut state = this.0.borrow_mut();

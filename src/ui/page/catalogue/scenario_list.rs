@@ -5,9 +5,10 @@ use crate::ui::chunks::use_chunks;
 use crate::ui::environment::now_ms;
 use crate::ui::icon::glyph;
 use crate::ui::page::thumbnail::thumbnail;
+use faultline_figure::ShownRun;
 use faultline_picture::thumbnail::Thumbnail;
 use faultline_scenario::catalogue::{Listed, scenarios_of};
-use faultline_scenario::run::{IncrementalRun, Run};
+use faultline_scenario::run::IncrementalRun;
 use faultline_sim::driver::Limits;
 use faultline_state::address::{self, CATALOGUE};
 use faultline_state::verdict;
@@ -33,7 +34,7 @@ pub(super) struct RunSummary {
 }
 
 impl RunSummary {
-    fn of(listed: Listed, run: &Run) -> RunSummary {
+    fn of(listed: Listed, run: &ShownRun) -> RunSummary {
         let asked = run.asked();
         let (status, verdict) = match asked {
             Some(result) => (verdict::at_end(result), run.verdict_text(result, run.len().saturating_sub(1)).clone()),
@@ -71,7 +72,7 @@ pub(super) fn use_outcomes(shown: &[Listed]) -> Summaries {
                         }
                     }
                     let mut more = (**known).clone();
-                    more.push(RunSummary::of(listed, &run.finish()));
+                    more.push(RunSummary::of(listed, &run.finish().into()));
                     known.set(Rc::new(more));
                 })
             });

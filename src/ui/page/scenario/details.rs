@@ -1,7 +1,7 @@
 //! What the drawer says about the run besides its settings: what was changed, the original answer and the simulated time.
 
 use crate::ui::context::AppProps;
-use faultline_scenario::edits::Edit;
+use faultline_figure::difference::Edit;
 use faultline_scenario::settings::non_default;
 use faultline_scenario::window::{comes_round, left_open, told};
 use faultline_state::variation::variation;

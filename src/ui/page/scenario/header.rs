@@ -8,9 +8,9 @@ use crate::ui::faults::targets::FLOW_ID;
 use crate::ui::figure::notice::Notice;
 use crate::ui::page::subjects::chapter;
 use crate::ui::views::verdicts::headline;
+use faultline_figure::ShownRun;
 use faultline_index::subjects::subject_of;
 use faultline_scenario::link::Picture;
-use faultline_scenario::run::Run;
 use faultline_scenario::window::told;
 use faultline_scenario::words::span;
 use faultline_sim::time::Span;
@@ -74,7 +74,7 @@ fn unstated_failure(app: &AppContext) -> Option<Html> {
 /// An embed has it in its footer. The condition keeps it out of the initial load.
 pub fn figure_notice(app: &AppContext) -> Html {
     let player = &app.state.player;
-    let has_edits = [&player.run.scenario, &player.author].iter().any(|it| it.values.figure_edits().is_some());
+    let has_edits = [&player.run.scenario, &player.author].iter().any(|it| it.figure_edits.is_some());
     html! { if has_edits || app.state.hidden_edits.is_some() { <Notice app={app.clone()} /> } }
 }
 
@@ -126,7 +126,7 @@ fn answer(app: &AppContext) -> Html {
 /// Shows the pair. A run under another protocol has no origin, so it is compared with the run before the switch.
 fn compare_button(app: &AppContext) -> Option<Html> {
     let player = &app.state.player;
-    let is_switched = |before: &Shared<Run>| before.scenario.protocol.id() != player.run.scenario.protocol.id();
+    let is_switched = |before: &Shared<ShownRun>| before.scenario.protocol.id() != player.run.scenario.protocol.id();
     let action = match player.before.clone().filter(is_switched) {
         _ if app.state.diagram() == Picture::Pair || player.is_live() => return None,
         Some(before) => Action::CompareEarlier(before),

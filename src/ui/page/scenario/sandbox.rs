@@ -18,9 +18,8 @@ const BACK: Text = Text::new("← Back", "← 返回");
 pub(super) fn screen(app: &AppContext) -> Html {
     // In landscape, a header that has no notice shrinks to its title.
     let player = &app.state.player;
-    let has_notice = player.warning.is_some()
-        || player.run.scenario.values.figure_edits().is_some()
-        || app.state.hidden_edits.is_some();
+    let has_notice =
+        player.warning.is_some() || player.run.scenario.figure_edits.is_some() || app.state.hidden_edits.is_some();
     let is_compact = player.is_live() && !app.state.frame.embedded && !app.state.frame.read_only && !has_notice;
 
     html! {

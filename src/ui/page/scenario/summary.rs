@@ -2,11 +2,11 @@
 
 use crate::ui::context::AppContext;
 use faultline_check::Verdict;
+use faultline_figure::ShownRun;
+use faultline_figure::measures::answering;
 use faultline_scenario::program::InputError;
-use faultline_scenario::run::Run;
 use faultline_scenario::untriggered::{untriggered, warning};
 use faultline_scenario::words::instant;
-use faultline_state::figures::answering;
 use faultline_state::partial_run::is_begun;
 use faultline_state::shared::Shared;
 use faultline_text::say;
@@ -18,7 +18,7 @@ pub fn summary(app: &AppContext) -> Html {
 }
 
 /// Why a user's program fails, as its steps say it. The monitor has only a line and all the values that it has read.
-fn reason(run: &Run) -> Option<&Text> {
+fn reason(run: &ShownRun) -> Option<&Text> {
     run.scenario.own_source().filter(|_| !run.scenario.values.is_sandbox() && !is_begun(run))?;
     run.outline().verdict()?.details.first()
 }
@@ -60,7 +60,7 @@ pub fn figures(app: &AppContext) -> Option<Html> {
 
 #[derive(Clone, PartialEq, Properties)]
 struct RunProps {
-    run: Shared<Run>,
+    run: Shared<ShownRun>,
     language: Language,
 }
 

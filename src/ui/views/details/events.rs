@@ -2,9 +2,9 @@
 
 use crate::ui::sharing::clipboard;
 use crate::ui::views::{ViewContext, ViewProps};
+use faultline_figure::ShownRun;
 use faultline_picture::path::written;
 use faultline_picture::table::{Cause, Causes, Filter, Sort, Table, number};
-use faultline_scenario::run::Run;
 use faultline_scenario::words::exactly;
 use faultline_sim::trace::{EventIndex, NodeId, StepKind};
 use faultline_state::Action;
@@ -267,7 +267,7 @@ fn keep_in_view(scroller: &HtmlElement, top: f64, row_height: f64) {
 
 /// The events that match a filter. A text search runs in time slices and shows partial results.
 #[hook]
-fn use_matching(run: &Shared<Run>, filter: &Filter, language: Language) -> Rows {
+fn use_matching(run: &Shared<ShownRun>, filter: &Filter, language: Language) -> Rows {
     let found = use_state(|| Rc::new(Vec::new()));
     let wanted = (run.clone(), filter.clone(), language);
     {
@@ -285,7 +285,7 @@ fn use_matching(run: &Shared<Run>, filter: &Filter, language: Language) -> Rows 
 
 /// Runs one slice of a search and schedules the next. Dropping the pending timer cancels it.
 fn search(
-    run: Shared<Run>,
+    run: Shared<ShownRun>,
     filter: Filter,
     language: Language,
     first: EventIndex,

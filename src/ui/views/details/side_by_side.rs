@@ -5,9 +5,9 @@ use crate::ui::environment;
 use crate::ui::faults::targets::FLOW_ID;
 use crate::ui::views::{ViewContext, ViewProps, measures};
 use faultline_catalogue::CATALOGUE;
+use faultline_figure::ShownRun;
+use faultline_figure::omitted::{Omitted, omitted};
 use faultline_protocol::Protocol;
-use faultline_scenario::omitted::{Omitted, omitted};
-use faultline_scenario::run::Run;
 use faultline_scenario::side_by_side::{are_comparable, told_apart};
 use faultline_scenario::window::{longer, outlook};
 use faultline_scenario::words::span;
@@ -21,7 +21,8 @@ use yew::prelude::*;
 pub fn SideBySide(props: &ViewProps) -> Html {
     let ctx = &props.ctx;
     let omissions = use_memo((ctx.run.clone(), ctx.compared.clone()), |(run, other)| {
-        let notes = |run: &Run, other: &Run| omitted(run, other).iter().map(Omitted::sentences).collect::<Vec<_>>();
+        let notes =
+            |run: &ShownRun, other: &ShownRun| omitted(run, other).iter().map(Omitted::sentences).collect::<Vec<_>>();
         other.as_ref().map(|other| [notes(run, other), notes(other, run)]).unwrap_or_default()
     });
     let outlooks = use_memo((ctx.run.clone(), ctx.compared.clone()), |(run, other)| {
@@ -49,7 +50,7 @@ pub fn SideBySide(props: &ViewProps) -> Html {
 }
 
 /// The runs' protocol names. Two runs of one protocol are named by their differences.
-fn names(ctx: &ViewContext, runs: &[&Shared<Run>]) -> Vec<String> {
+fn names(ctx: &ViewContext, runs: &[&Shared<ShownRun>]) -> Vec<String> {
     match runs {
         [one, other] if one.scenario.protocol.id() == other.scenario.protocol.id() => {
             told_apart(one, other).iter().map(|name| ctx.text(name)).collect()
@@ -103,7 +104,7 @@ fn choose(ctx: &ViewContext) -> Html {
 }
 
 /// The run length of each run that had not settled, with a button to extend both.
-fn draw_window(ctx: &ViewContext, other: &Shared<Run>, outlooks: &[Option<Text>]) -> Html {
+fn draw_window(ctx: &ViewContext, other: &Shared<ShownRun>, outlooks: &[Option<Text>]) -> Html {
     let names = names(ctx, &[&ctx.run, other]);
     let content = names.iter().zip(outlooks).filter_map(|(name, outlook)| Some((name, outlook.as_ref()?)));
     let content: Vec<_> = content.collect();
@@ -131,7 +132,7 @@ fn draw_window(ctx: &ViewContext, other: &Shared<Run>, outlooks: &[Option<Text>]
 }
 
 /// The faults that each run went without.
-fn draw_omitted(ctx: &ViewContext, other: &Shared<Run>, omissions: &[Vec<Text>]) -> Html {
+fn draw_omitted(ctx: &ViewContext, other: &Shared<ShownRun>, omissions: &[Vec<Text>]) -> Html {
     let names = names(ctx, &[&ctx.run, other]);
     let section = |(name, notes): (&String, &Vec<Text>)| {
         html! {

@@ -2,6 +2,7 @@
 
 use super::super::ViewContext;
 use crate::ui::views::Breakpoint;
+use faultline_figure::ShownRun;
 use faultline_picture::axis::Axis;
 use faultline_picture::flow::camera::tile_start;
 use faultline_picture::flow::labels::Page;
@@ -10,13 +11,12 @@ use faultline_picture::flow::ruler::Tick;
 use faultline_picture::flow::{self, Flow, FlowLayout, Orientation};
 use faultline_picture::panel::{Drawing, Painter};
 use faultline_picture::svg;
-use faultline_scenario::run::Run;
 use faultline_sim::sorted::SortedMap;
 use faultline_state::shared::Shared;
 
 /// Another run, drawn faintly behind the current one.
 struct Ghost {
-    run: Shared<Run>,
+    run: Shared<ShownRun>,
     axis: Axis,
     flow: Flow,
 }

@@ -12,12 +12,12 @@ mod walk;
 use super::{ViewContext, has_panel};
 use algorithms::AlgorithmComparison;
 use balance::Balance;
+use faultline_figure::ShownRun;
 use faultline_picture::flow::Area;
 use faultline_picture::panel::ring::{Circle, Placed};
 use faultline_protocol::placement::{Hashing, Keys, Placement, Points};
 use faultline_protocol::{Value, Values};
 use faultline_scenario::replay::Replay;
-use faultline_scenario::run::Run;
 use faultline_sim::show::{HashRing, Panel};
 use faultline_sim::trace::EventIndex;
 use faultline_state::{Action, ScenarioEdit};
@@ -180,7 +180,7 @@ fn use_membership_change(
     })
 }
 
-fn where_it_differs(run: &Run, from: EventIndex, before: &HashRing) -> Option<EventIndex> {
+fn where_it_differs(run: &ShownRun, from: EventIndex, before: &HashRing) -> Option<EventIndex> {
     let available = |ring: &HashRing| ring.owners.iter().map(|owner| owner.available).collect::<Vec<_>>();
     let before = available(before);
     let mut replay = Replay::default();

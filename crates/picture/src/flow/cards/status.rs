@@ -1,7 +1,8 @@
 //! A node's status: a fault outranks an alert, and an alert outranks the role's own word.
 
+use faultline_figure::ShownRun;
 use faultline_protocol::card::{BandKind, Icon};
-use faultline_scenario::run::{Run, Scene};
+use faultline_scenario::run::Scene;
 use faultline_sim::fault::Fault;
 use faultline_sim::payload::Outcome;
 use faultline_sim::recorder::Status;
@@ -21,7 +22,7 @@ impl Badge {
         Badge { word: Text::new(en, zh), class }
     }
 
-    pub fn of(run: &Run, scene: &Scene, node: NodeId) -> Badge {
+    pub fn of(run: &ShownRun, scene: &Scene, node: NodeId) -> Badge {
         let state = scene.nodes.get(node.index());
         match state.map(|state| state.status) {
             Some(Status::Paused) => return Badge::new("Paused", "停顿中", "fault"),
@@ -56,18 +57,18 @@ impl Badge {
 }
 
 /// Whether a node that is down has crashed. At time zero it may just not have started yet.
-fn has_crashed(run: &Run, scene: &Scene, node: NodeId) -> bool {
+fn has_crashed(run: &ShownRun, scene: &Scene, node: NodeId) -> bool {
     let mut begun = run.trace.stretches.iter().take_while(|stretch| stretch.from <= scene.event);
     scene.at > Instant::START || begun.any(|stretch| stretch.node == node && stretch.what == StretchKind::Down)
 }
 
 /// A node's status in a scene, as its card shows it.
-pub fn status(run: &Run, scene: &Scene, node: NodeId) -> Text {
+pub fn status(run: &ShownRun, scene: &Scene, node: NodeId) -> Text {
     Badge::of(run, scene, node).word
 }
 
 /// Whether a node is on the minority side of a partition: the one with the fewest voters, then servers, then nodes.
-pub(super) fn is_partitioned(run: &Run, scene: &Scene, node: NodeId) -> bool {
+pub(super) fn is_partitioned(run: &ShownRun, scene: &Scene, node: NodeId) -> bool {
     for (fault, steps) in run.scenario.faults.iter().zip(&run.trace.injected) {
         let Fault::Partition { groups, .. } = fault else { continue };
         let Some(&last) = steps.iter().rfind(|step| run.trace.event_of(**step) <= scene.event) else { continue };

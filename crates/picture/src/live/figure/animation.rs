@@ -7,7 +7,7 @@ use crate::flow::{Area, Point};
 use crate::live::countdown::Arc;
 use crate::live::geometry::ORIGIN;
 use crate::live::{Key, Sprite, Stage};
-use faultline_scenario::live::Observer;
+use faultline_figure::live::Observer;
 use std::collections::BTreeMap;
 
 pub const FRAME_MS: f64 = 50.0;

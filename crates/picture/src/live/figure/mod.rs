@@ -13,8 +13,8 @@ use super::Stage;
 use crate::flow::Area;
 use crate::steps::Strip;
 use crate::svg::{self, ColourScheme, Document};
-use faultline_scenario::live::{Observer, Pace};
-use faultline_scenario::run::Run;
+use faultline_figure::ShownRun;
+use faultline_figure::live::{Observer, Pace};
 use faultline_sim::trace::EventIndex;
 use faultline_text::Language;
 use text::Block;
@@ -25,7 +25,7 @@ const STAGE_PX: f64 = 380.0;
 /// What a figure shows. Positions are those of its pace.
 #[non_exhaustive]
 pub struct Figure<'a> {
-    run: &'a Run,
+    run: &'a ShownRun,
     pace: &'a Pace,
     language: Language,
     width: f64,
@@ -39,7 +39,7 @@ pub struct Figure<'a> {
 
 impl<'a> Figure<'a> {
     /// For both themes, without a title.
-    pub fn of(run: &'a Run, pace: &'a Pace, language: Language, width: f64) -> Figure<'a> {
+    pub fn of(run: &'a ShownRun, pace: &'a Pace, language: Language, width: f64) -> Figure<'a> {
         Figure {
             run,
             pace,

@@ -4,7 +4,7 @@ use super::Figure;
 use crate::svg::{self, Style};
 use crate::text_metrics::BOLD;
 use crate::wrapping::wrapped_by_phrase;
-use faultline_scenario::live::{Moment, Status};
+use faultline_figure::live::{Moment, Status};
 use faultline_sim::trace::EventIndex;
 use faultline_text::Text;
 

@@ -6,8 +6,8 @@ use crate::flow::Area;
 use crate::path::{Path, written};
 use crate::svg;
 use crate::text_metrics::abbreviated;
+use faultline_figure::ShownRun;
 use faultline_protocol::placement::Keys;
-use faultline_scenario::run::Run;
 use faultline_sim::sorted::sort_by_key;
 use std::f64::consts::TAU;
 
@@ -71,7 +71,7 @@ impl Circle {
     }
 
     /// The ring with its virtual nodes and keys, as SVG elements.
-    pub fn draw(&self, run: &Run, placed: Placed) -> String {
+    pub fn draw(&self, run: &ShownRun, placed: Placed) -> String {
         let mut text = String::new();
         self.virtual_nodes(&mut text, run, placed);
         self.arcs(&mut text, placed);
@@ -114,7 +114,7 @@ impl Circle {
         }
     }
 
-    fn virtual_nodes(&self, text: &mut String, run: &Run, Placed { ring, placement, .. }: Placed) {
+    fn virtual_nodes(&self, text: &mut String, run: &ShownRun, Placed { ring, placement, .. }: Placed) {
         let at: Vec<f64> = placement.arcs.iter().map(|arc| angle(arc.until)).collect();
         if !self.has_tags {
             let ticks = at.iter().zip(&placement.arcs).map(|(at, arc)| (*at, arc.owner));

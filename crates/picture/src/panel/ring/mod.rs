@@ -12,8 +12,9 @@ use crate::flow::Area;
 use crate::path::Path;
 use crate::svg::{self, Style};
 use crate::text_metrics::{BOLD, wrapped};
+use faultline_figure::ShownRun;
 use faultline_protocol::placement::{Keys, Placement};
-use faultline_scenario::run::{Run, Scene};
+use faultline_scenario::run::Scene;
 use faultline_sim::show::{HashRing, Owner};
 use faultline_sim::trace::StepKind;
 use faultline_text::{Text, say};
@@ -74,7 +75,7 @@ struct Drawn {
 }
 
 impl Cache {
-    pub fn place(&mut self, run: &Run, ring: &HashRing) -> Option<Placed<'_>> {
+    pub fn place(&mut self, run: &ShownRun, ring: &HashRing) -> Option<Placed<'_>> {
         let hashing = run.scenario.protocol.hashing()?;
         let values = &run.scenario.values;
         let keys = self.keys.get_or_insert_with(|| (hashing.keys)(values));
@@ -244,7 +245,7 @@ pub(crate) fn holding(owner: &Owner, keys: u32) -> Text {
 
 /// The key of the latest request to an owner, and that owner, unless the key has gone to another since. A request's short
 /// label ends in the number of its key.
-fn latest_lookup(run: &Run, placed: Placed, scene: &Scene) -> Option<(usize, u16)> {
+fn latest_lookup(run: &ShownRun, placed: Placed, scene: &Scene) -> Option<(usize, u16)> {
     const EVENTS_MAX: usize = 64;
     let events = (0..=scene.event).rev().take(EVENTS_MAX);
     let (key, owner) = events.flat_map(|event| run.trace.steps_of(event)).find_map(|step| {

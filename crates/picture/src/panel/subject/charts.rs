@@ -9,9 +9,10 @@ use crate::path::Path;
 use crate::svg::{self, Style};
 use crate::text_metrics::wrapped;
 use faultline_check::chart::{Chart, Point, Series, Shape};
+use faultline_figure::ShownRun;
+use faultline_figure::measures::amount;
 use faultline_protocol::card::literal;
-use faultline_scenario::figures::amount;
-use faultline_scenario::run::{Run, Scene};
+use faultline_scenario::run::Scene;
 use faultline_scenario::words::instant;
 use faultline_sim::time::Instant;
 use faultline_text::{Text, say};
@@ -61,7 +62,7 @@ impl Axes {
 }
 
 /// Whether it is drawn as a bar for each node. Without a fault, the shares matter more than when they grew.
-pub(super) fn is_bars(run: &Run, chart: &Chart) -> bool {
+pub(super) fn is_bars(run: &ShownRun, chart: &Chart) -> bool {
     let is_count = |series: &Series| series.points.iter().filter_map(|point| point.value).is_sorted();
     is_by_node(chart) && run.scenario.faults.is_empty() && chart.series.iter().all(is_count)
 }

@@ -13,9 +13,10 @@ use crate::contents;
 use crate::flow::Area;
 use charts::Axes;
 use faultline_check::chart::Chart;
+use faultline_figure::ShownRun;
 use faultline_figure::subject;
 use faultline_protocol::annotation::Show;
-use faultline_scenario::run::{Run, Scene};
+use faultline_scenario::run::Scene;
 use faultline_sim::show::{ConditionKind, Panel};
 use faultline_sim::trace::{NodeId, StretchKind};
 use faultline_text::{Language, Text};
@@ -47,7 +48,7 @@ pub enum Topic {
 }
 
 impl Topic {
-    pub fn of(run: &Run) -> Topic {
+    pub fn of(run: &ShownRun) -> Topic {
         if subject::shows_charts(run) {
             return Topic::Charts;
         }
@@ -62,7 +63,7 @@ impl Topic {
     }
 
     /// Whether it is worth the room below the steps. Their rows name the nodes' state and lists, if anything changes them.
-    pub(crate) fn adds_to(self, run: &Run) -> bool {
+    pub(crate) fn adds_to(self, run: &ShownRun) -> bool {
         if let Some(show) = run.outline().annotations().show {
             return show != Show::Steps;
         }
@@ -133,7 +134,7 @@ enum NotesPlace {
 
 impl Subject {
     /// Below the steps.
-    pub fn of(run: &Run, width: f64) -> Subject {
+    pub fn of(run: &ShownRun, width: f64) -> Subject {
         let topic = Topic::of(run);
         let width = width.clamp(
             WIDTH_PX_MIN,
@@ -169,12 +170,12 @@ impl Subject {
         }
     }
 
-    pub(crate) fn beside(run: &Run, width: f64) -> Subject {
+    pub(crate) fn beside(run: &ShownRun, width: f64) -> Subject {
         Subject { size: Size::Large, ..Subject::of(run, width) }
     }
 
     /// With the faults and the notes, which the steps would otherwise show.
-    pub fn alone(run: &Run, width: f64) -> Subject {
+    pub fn alone(run: &ShownRun, width: f64) -> Subject {
         let notes = notes::of(run, true);
         if width < NOTES_BESIDE_PX || notes.is_empty() {
             return Subject { notes, notes_place: NotesPlace::Below, ..Subject::beside(run, width) };
@@ -203,7 +204,7 @@ impl Subject {
     }
 
     /// The picture of a scene, and its height.
-    pub fn draw(&self, painter: &mut Painter, run: &Run, language: Language, scene: &Scene) -> (Drawing, f64) {
+    pub fn draw(&self, painter: &mut Painter, run: &ShownRun, language: Language, scene: &Scene) -> (Drawing, f64) {
         let Subject { topic, size, scale, .. } = *self;
         let width = (self.width - if self.notes_place == NotesPlace::Beside { NOTES_PX } else { 0.0 }) / scale;
         let mut canvas = Canvas::new(run, language);
@@ -268,11 +269,11 @@ fn panel(canvas: &mut Canvas, painter: &mut Painter, kind: Kind, (width, ring_px
 }
 
 /// How many nodes ever hold or await a lock.
-fn contenders(run: &Run) -> usize {
+fn contenders(run: &ShownRun) -> usize {
     (0..run.topology.nodes.len() as u8).map(NodeId).filter(|node| contends(run, *node)).count()
 }
 
-fn contends(run: &Run, node: NodeId) -> bool {
+fn contends(run: &ShownRun, node: NodeId) -> bool {
     run.trace.stretches.iter().filter(|stretch| stretch.node == node).any(|stretch| {
         let StretchKind::Condition(condition) = &stretch.what else { return false };
         matches!(condition.kind, ConditionKind::Holds | ConditionKind::WaitsForLock)

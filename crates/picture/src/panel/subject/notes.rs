@@ -4,8 +4,8 @@ use super::super::canvas::Canvas;
 use crate::flow::Area;
 use crate::svg::{self, Style};
 use crate::wrapping::wrapped_by_phrase;
-use faultline_scenario::outline::{Outline, Row, RowKind, titled};
-use faultline_scenario::run::Run;
+use faultline_figure::ShownRun;
+use faultline_figure::outline::{Outline, Row, RowKind, titled};
 use faultline_scenario::words::instant;
 use faultline_sim::time::Instant;
 use faultline_text::{Text, say};
@@ -25,7 +25,7 @@ pub(super) struct Note {
 }
 
 /// Beside the steps, a note has the number of its row.
-pub(super) fn of(run: &Run, is_alone: bool) -> Vec<Note> {
+pub(super) fn of(run: &ShownRun, is_alone: bool) -> Vec<Note> {
     let outline = run.outline();
     let rows = outline.rows.iter().filter_map(|row| Some((row, words(outline, row)?)));
 

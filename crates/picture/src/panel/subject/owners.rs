@@ -4,8 +4,9 @@ use super::super::canvas::{Canvas, MUTED, STRONG};
 use super::super::ring::{Cache, KEY_RADIUS_PX, KEYS_MAX, Placed, coloured_dot, holding};
 use crate::path::Path;
 use crate::svg;
+use faultline_figure::ShownRun;
 use faultline_protocol::placement::{Keys, Placement};
-use faultline_scenario::run::{Run, Scene};
+use faultline_scenario::run::Scene;
 use faultline_sim::show::{HashRing, Owner, Panel};
 use faultline_text::{Text, say};
 
@@ -26,7 +27,7 @@ pub(super) enum Form {
 }
 
 impl Form {
-    pub fn of(run: &Run) -> Option<Form> {
+    pub fn of(run: &ShownRun) -> Option<Form> {
         let hashing = run.scenario.protocol.hashing()?;
         let values = &run.scenario.values;
         let scene = run.scene(run.outline().subject_event(run));

@@ -184,7 +184,7 @@ fn faults(seed: u64, updates: [&str; 2]) -> String {
     let at = |name| 1 + draw(seed, name, &[1]) % 400;
     let [one, other] = updates;
     [
-        format!("partition=s1/s2,s3@{}ms+{}ms", at("partition"), at("heal")),
+        format!("partition=s1/s2,s3@{}ms+{}ms", at("cut"), at("heal")),
         format!("power=s{0}@{1}ms&restart=s{0}@{2}ms", node("power"), at("power"), at("power") + at("restart")),
         format!("pause=s{}@{}ms+90ms", node("pause"), at("pause")),
         format!("jump=s{}@{}ms-1s", node("jump"), at("jump")),

@@ -113,7 +113,7 @@ fn overlapping_quorums_satisfy_all_properties_under_faults() {
             "1/quorum-store?seed={seed}&clients=load&requests=14&latency-model=long-tailed&conflicts={conflicts}\
              &repair-every=3s&until=20s&{stop}=s{down}@{at}ms&restart=s{down}@{}ms&partition={partition}@{}ms+60ms",
             at + 30,
-            any("partition", 150),
+            any("cut", 150),
         );
         let run = run(&link);
         assert_eq!(run.ending, Ending::Horizon, "{link}");

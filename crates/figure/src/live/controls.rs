@@ -1,0 +1,326 @@
+//! What the user can do at the playhead: the toolbar, and the menus of nodes and messages.
+
+use super::active_faults;
+use super::input::{Input, NOW};
+use super::pace::idle_at;
+use crate::ShownRun;
+use faultline_protocol::sandbox::{Command, Control};
+use faultline_protocol::{CustomFault, ParameterKind};
+use faultline_scenario::notation::Notation;
+use faultline_scenario::window::outlasting;
+use faultline_scenario::words::span;
+use faultline_sim::driver::Driver;
+use faultline_sim::fault::{Fault, InjectionPoint};
+use faultline_sim::recorder::Silent;
+use faultline_sim::show::ConditionKind;
+use faultline_sim::time::{Instant, Span};
+use faultline_sim::trace::{EventIndex, MessageIndex, NodeId, Stretch, StretchKind};
+use faultline_text::{Text, say};
+
+/// A short delay, in typical latencies. It lets a few round trips overtake the message.
+const DELAY_LATENCIES: u64 = 8;
+
+/// A button or a menu item.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Choice {
+    pub name: Text,
+    /// `None` while it would have no effect.
+    pub input: Option<Input>,
+}
+
+/// An item of the toolbar.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub enum Tool {
+    Button(Choice),
+    Menu(Text, Vec<Choice>),
+    /// The values of a parameter. The current one has no input.
+    Select(Text, Vec<Choice>),
+    /// The same for a number.
+    Slider(Text, Vec<Choice>),
+}
+
+impl Tool {
+    pub fn name(&self) -> &Text {
+        match self {
+            Tool::Button(Choice { name, .. }) | Tool::Menu(name, _) | Tool::Select(name, _) | Tool::Slider(name, _) => {
+                name
+            }
+        }
+    }
+
+    /// The current value of a setting.
+    pub fn value(&self) -> Option<&Text> {
+        let (Tool::Select(_, choices) | Tool::Slider(_, choices)) = self else { return None };
+        choices.iter().find(|choice| choice.input.is_none()).map(|choice| &choice.name)
+    }
+
+    pub fn is_enabled(&self) -> bool {
+        self.choices().iter().any(|choice| choice.input.is_some())
+    }
+
+    pub fn choices(&self) -> &[Choice] {
+        match self {
+            Tool::Button(choice) => std::slice::from_ref(choice),
+            Tool::Menu(_, choices) | Tool::Select(_, choices) | Tool::Slider(_, choices) => choices,
+        }
+    }
+}
+
+/// The controls just after one event.
+pub struct Controls<'a> {
+    pub(super) run: &'a ShownRun,
+    pub(super) event: EventIndex,
+    /// `None` for a run that was made in the worker. Every operation is then offered.
+    pub(super) driver: Option<&'a Driver>,
+}
+
+fn inject(name: Text, fault: Fault) -> Choice {
+    Choice { name, input: Some(Input::Inject(fault)) }
+}
+
+/// An operation as a sandbox names it: `c1:write.2`.
+pub(super) fn operation(run: &ShownRun, text: &str) -> Option<Fault> {
+    let notation = Notation::new(run.scenario.protocol, &run.topology);
+    notation.fault(&format!("do={}", text.replacen(':', "@0us:", 1))).ok()
+}
+
+impl Controls<'_> {
+    /// A sandbox's controls, or a program's actions.
+    pub fn toolbar(&self) -> Vec<Tool> {
+        let protocol = self.run.scenario.protocol;
+        match self.run.scenario.sandbox() {
+            Some(sandbox) => sandbox.controls.iter().filter_map(|control| self.tool(control)).collect(),
+            None if protocol.source().is_none() => Vec::new(),
+            None => protocol.custom_faults().iter().map(|action| self.action(action)).collect(),
+        }
+    }
+
+    /// Restarts or resumes the node that has stopped last.
+    pub fn recovery(&self) -> Option<Choice> {
+        let Stretch { node, what, .. } = self.stretches().rfind(|it| !matches!(it.what, StretchKind::Condition(_)))?;
+        let name = self.run.topology.display_name(*node);
+        Some(match what {
+            StretchKind::Down => {
+                inject(say!("Restart {name}", "重启{name:#}"), Fault::Restart { node: *node, injection_point: NOW })
+            }
+            _ => Choice { name: say!("Resume {name}", "恢复{name:#}"), input: Some(Input::Resume(*node)) },
+        })
+    }
+
+    pub fn heal(&self) -> Option<Choice> {
+        let is_partitioned =
+            active_faults(self.run, self.event).any(|(_, it, _)| matches!(it, Fault::Partition { .. }));
+        is_partitioned.then_some(Choice { name: Text::new("Heal partition", "恢复网络"), input: Some(Input::Heal) })
+    }
+
+    pub fn of_node(&self, node: NodeId) -> Vec<Choice> {
+        if self.is(node, &StretchKind::Down) {
+            return vec![inject(Text::new("Restart", "重启"), Fault::Restart { node, injection_point: NOW })];
+        }
+
+        let pause = if self.is(node, &StretchKind::Paused) {
+            Choice { name: Text::new("Resume", "恢复运行"), input: Some(Input::Resume(node)) }
+        } else {
+            let lasting = self.outage();
+            let duration = span(lasting);
+            inject(
+                say!("Pause for {duration}", "停顿 {duration}（如 GC）"),
+                Fault::Pause { node, injection_point: NOW, lasting },
+            )
+        };
+        let crash = inject(Text::new("Crash", "宕机"), Fault::Crash { node, injection_point: NOW });
+        let isolate = Choice {
+            name: Text::new("Isolate", "隔离（网络分区）"),
+            input: Input::partition(self.run, &[node]),
+        };
+
+        let protocol = self.run.scenario.protocol;
+        let mut choices = vec![crash, pause, isolate];
+        for own in protocol.operations().iter().chain(protocol.custom_faults()) {
+            if own.arguments.is_empty() && (own.applies)(node, &self.run.topology) {
+                choices.push(Choice { name: own.name.clone(), input: self.operation(node, own) });
+            }
+        }
+        choices.retain(|choice| choice.input.is_some());
+        choices
+    }
+
+    /// A connection retransmits a dropped message, so one on a connection can only be delayed. Both faults count from
+    /// the sending, so neither applies to a message that is overdue, such as one that waits at a paused node.
+    pub fn of_message(&self, index: MessageIndex, now: Instant) -> Vec<Choice> {
+        let Some(sent) = self.run.trace.messages.get(index as usize) else { return Vec::new() };
+        let message = sent.name;
+        let faults = &self.run.scenario.faults;
+
+        let mut due = sent.due;
+        for fault in faults {
+            if let Fault::Delay { by, .. } = fault
+                && fault.message() == Some(message)
+            {
+                due = due + *by;
+            }
+        }
+        if now >= due {
+            return Vec::new();
+        }
+
+        let mut choices = Vec::new();
+        let drop = Fault::Drop { message };
+        if !sent.connected && !faults.contains(&drop) {
+            choices.push(inject(Text::new("Drop", "丢弃"), drop));
+        }
+        for by in [self.run.topology.base_latency.times(DELAY_LATENCIES), self.outage()] {
+            let delay = span(by);
+            choices.push(inject(say!("Delay by {delay}", "延迟 {delay}"), Fault::Delay { message, by }));
+        }
+        choices
+    }
+
+    /// For the link between two nodes, while no message is on it.
+    pub fn of_link(&self, ends: [NodeId; 2]) -> Vec<Choice> {
+        let groups = ends.map(|node| vec![node]).into();
+        let cut = Fault::Partition { groups, one_way: false, at: Instant::START, lasting: None };
+
+        let [one, other] = ends;
+        let lasting = self.outage();
+        vec![
+            inject(Text::new("Cut this link", "切断这条链路"), cut),
+            self.slow_link(one, other, lasting),
+            self.slow_link(other, one, lasting),
+        ]
+    }
+
+    fn slow_link(&self, from: NodeId, to: NodeId, lasting: Span) -> Choice {
+        let by = self.run.topology.base_latency.times(DELAY_LATENCIES);
+        let fault = Fault::SlowLink { from, to, at: Instant::START, lasting: Some(lasting), by };
+
+        let name = self.run.topology.display_name(to);
+        let [by, lasting] = [by, lasting].map(span);
+        inject(say!("Add {by} towards {name}, for {lasting}", "发往{name:#}的延迟增加 {by}，持续 {lasting}"), fault)
+    }
+
+    fn tool(&self, control: &'static Control) -> Option<Tool> {
+        let choice = |(name, command): &(Text, Command)| Choice {
+            name: self.run.expand_mentions(name),
+            input: self.command(command),
+        };
+        match control {
+            Control::Button(alternatives) => {
+                let possible = alternatives.iter().map(choice).find(|choice| choice.input.is_some());
+                possible.or_else(|| alternatives.first().map(choice)).map(Tool::Button)
+            }
+            Control::Menu(name, items) => {
+                Some(Tool::Menu(self.run.expand_mentions(name), items.iter().map(choice).collect()))
+            }
+            Control::Setting(name, key, values) => {
+                self.setting(name, key, values.iter().map(|it| (None, *it)).collect())
+            }
+            Control::NamedSetting(name, key, values) => {
+                self.setting(name, key, values.iter().map(|(name, value)| (Some(name), *value)).collect())
+            }
+            _ => None,
+        }
+    }
+
+    /// A setting that has no effect with the others has no choices.
+    fn setting(&self, name: &Text, key: &'static str, offered: Vec<(Option<&Text>, &str)>) -> Option<Tool> {
+        let protocol = self.run.scenario.protocol;
+        let values = &self.run.scenario.values;
+        let parameter = protocol.parameters().iter().find(|parameter| parameter.key == key)?;
+
+        let mut offered: Vec<_> =
+            offered.into_iter().filter_map(|(name, text)| Some((name, parameter.parse(text).ok()?))).collect();
+
+        // A link can have any value.
+        if let Some(current) = values.get(key)
+            && offered.iter().all(|(_, value)| *value != current)
+        {
+            offered.insert(offered.iter().filter(|(_, value)| *value < current).count(), (None, current));
+        }
+
+        if !protocol.applies(values, key) {
+            offered.clear();
+        }
+
+        let choices = offered.into_iter().map(|(name, value)| Choice {
+            name: name.cloned().unwrap_or_else(|| parameter.named(value)),
+            input: (values.get(key) != Some(value)).then_some(Input::Set(key, value)),
+        });
+        let tool = if matches!(parameter.kind, ParameterKind::Choice(_)) { Tool::Select } else { Tool::Slider };
+        Some(tool(name.clone(), choices.collect()))
+    }
+
+    /// A menu of nodes if several have the action.
+    fn action(&self, action: &'static CustomFault) -> Tool {
+        let topology = &self.run.topology;
+        let nodes = (0..topology.nodes.len() as u8).map(NodeId).filter(|node| (action.applies)(*node, topology));
+        let choices: Vec<Choice> = nodes
+            .map(|node| Choice { name: topology.display_name(node), input: self.operation(node, action) })
+            .collect();
+
+        let name = action.name.clone();
+        match <[Choice; 1]>::try_from(choices) {
+            Ok([only]) => Tool::Button(Choice { name, ..only }),
+            Err(choices) => Tool::Menu(name, choices),
+        }
+    }
+
+    fn command(&self, command: &Command) -> Option<Input> {
+        let fault = match command {
+            Command::Do(operations) => {
+                operations.iter().filter_map(|text| operation(self.run, text)).find(|fault| self.accepts(fault))?
+            }
+            Command::Crash(kind) => Fault::Crash { node: self.node_that(*kind)?, injection_point: NOW },
+            Command::Pause(kind) => {
+                Fault::Pause { node: self.node_that(*kind)?, injection_point: NOW, lasting: self.outage() }
+            }
+            _ => return None,
+        };
+        Some(Input::Inject(fault))
+    }
+
+    fn operation(&self, node: NodeId, declared: &'static CustomFault) -> Option<Input> {
+        let arguments = declared.arguments.iter().map(|argument| argument.minimum).collect();
+        let fault = Fault::CustomFault { node, injection_point: NOW, key: declared.key, arguments };
+        self.accepts(&fault).then_some(Input::Inject(fault))
+    }
+
+    /// Tries an operation on a copy of the simulator. After the last event, the user acts where the clock comes to rest.
+    fn accepts(&self, fault: &Fault) -> bool {
+        let Some(driver) = self.driver else { return true };
+        let is_last_event = self.event + 1 >= self.run.len();
+        let at = match idle_at(self.run) {
+            Some(idle) if is_last_event => idle,
+            _ => driver.now(),
+        };
+        let Some(fault) = fault.at_point(InjectionPoint::At(at)) else { return false };
+
+        let mut copy = driver.clone().settled();
+        copy.add(fault);
+        copy.stop_at(at);
+        copy.advance(&mut Silent);
+        copy.events() > driver.events()
+    }
+
+    fn outage(&self) -> Span {
+        self.run.scenario.sandbox().map_or_else(|| outlasting(&self.run.scenario), |sandbox| sandbox.outage)
+    }
+
+    fn node_that(&self, kind: ConditionKind) -> Option<NodeId> {
+        let having = self.stretches().filter(|it| matches!(&it.what, StretchKind::Condition(it) if it.kind == kind));
+        having
+            .map(|it| it.node)
+            .rfind(|node| !self.is(*node, &StretchKind::Down) && !self.is(*node, &StretchKind::Paused))
+    }
+
+    fn is(&self, node: NodeId, what: &StretchKind) -> bool {
+        self.stretches().any(|stretch| stretch.node == node && stretch.what == *what)
+    }
+
+    /// Those in progress, the oldest first.
+    fn stretches(&self) -> impl DoubleEndedIterator<Item = &Stretch> {
+        self.run.trace.stretches.iter().filter(|it| it.from <= self.event && it.to.is_none_or(|to| self.event < to))
+    }
+}
