@@ -329,7 +329,7 @@ fn assert_pages(case: &Case, shown: &Shown, link: &Link) {
 fn assert_files(case: &Case, shown: &Shown, link: &Link) {
     let kind = case.kind;
     let run = ShownRun::of(link.scenario.clone());
-    assert_eq!(Shown::of(&Resolved::exported(link, &run)), *shown, "{kind}: export");
+    assert_eq!(Shown::of(&Resolved::of(link, &run)), *shown, "{kind}: export");
 
     let export = Export::of_shown(&run, link).unwrap();
     let mut images = vec![("gif", GifLayout::of(&export).unwrap().sprite_sheet().to_owned())];

@@ -39,7 +39,7 @@ impl Resource {
     }
 
     /// Whether a retry or a duplicate that overlaps its original needs more of it.
-    pub fn counts_duplicates(self) -> bool {
+    pub(crate) fn counts_duplicates(self) -> bool {
         matches!(self, Resource::Tasks(_) | Resource::Messages(_) | Resource::Stalled(_))
     }
 }

@@ -12,18 +12,18 @@ use faultline_database::{
 };
 use faultline_lang::{Body, Component, Message, Process, System, TurnReport};
 
-pub const REDIS_NOW: i64 = 0;
+pub(crate) const REDIS_NOW: i64 = 0;
 
 pub fn now(design: &Design, node: u8) -> i64 {
     if design.is(node, Component::Redis) { REDIS_NOW } else { UNKNOWN_MICROS }
 }
 
-pub fn is_deadline(micros: i64) -> bool {
+pub(crate) fn is_deadline(micros: i64) -> bool {
     micros < UNKNOWN_MICROS / 2
 }
 
 /// Why an event has depended on the time in a way that its guesses do not cover, if it has. `message` is the one that it handled.
-pub fn dependence(
+pub(crate) fn dependence(
     design: &Design,
     node: u8,
     message: Option<&Message>,

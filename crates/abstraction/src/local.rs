@@ -112,7 +112,7 @@ impl Reaction {
         Reaction { local, ended: 0, sends: SmallVec::new(), guesses: 0, is_private: false }
     }
 
-    pub fn is_certainly(&self, other: &Reaction) -> bool {
+    pub(crate) fn is_certainly(&self, other: &Reaction) -> bool {
         let is_certain = self.guesses == 0 && other.guesses == 0;
         is_certain && self.local == other.local && self.ended == other.ended && self.sends == other.sends
     }

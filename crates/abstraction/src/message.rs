@@ -112,7 +112,7 @@ impl Messages {
     }
 
     /// A request that has left its connection, so that no other waits for it.
-    pub fn intern_detached(&mut self, design: &Design, from: u8, to: u8, message: Message) -> MessageId {
+    pub(crate) fn intern_detached(&mut self, design: &Design, from: u8, to: u8, message: Message) -> MessageId {
         self.intern_as(design, from, to, message, true)
     }
 

@@ -43,7 +43,7 @@ impl<T> Table<T> {
     }
 
     /// The length of all encodings.
-    pub fn encoded_bytes(&self) -> u64 {
+    pub(crate) fn encoded_bytes(&self) -> u64 {
         self.encoded_bytes
     }
 }

@@ -93,7 +93,7 @@ impl Searched {
         Conclusion::of_search(&self.report.verdicts, &self.scenario, Coverage::Sampled)
     }
 
-    pub fn to_json(&self) -> Value {
+    pub(crate) fn to_json(&self) -> Value {
         let mut object = to_json(&self.report);
         object["scenario"] = Link::of(self.scenario.clone()).to_string().into();
         object["seconds"] = self.elapsed.as_secs_f64().into();

@@ -151,7 +151,7 @@ impl<'a> Options<'a> {
         self.from.or(self.scenario).expect("a scenario is required without --from")
     }
 
-    pub fn is_default_search(&self) -> bool {
+    pub(crate) fn is_default_search(&self) -> bool {
         self.method == Method::Default && self.from.is_none()
     }
 

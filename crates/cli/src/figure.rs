@@ -114,7 +114,7 @@ impl Edits {
         let encoded = encoding::encode(stored_after(&changes, Runs::alone(&run))).map_err(too_large)?;
         link.scenario.figure_edits = encoded.clone();
 
-        let draft = Resolved::exported(&link, &run.with_figure_edits(encoded)).draft();
+        let draft = Resolved::of(&link, &run.with_figure_edits(encoded)).draft();
 
         let error = |(edit, node): &(Annotation, Node)| {
             let unapplied = draft.unapplied.iter().find(|unapplied| unapplied.edit == *edit)?;

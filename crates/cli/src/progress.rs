@@ -37,16 +37,16 @@ impl Progress {
         self.show_at(self.start.elapsed(), status);
     }
 
-    pub fn show_states(&self, states: u64) {
+    pub(crate) fn show_states(&self, states: u64) {
         self.show(|| format!("Model checking: {}", counted(states, "state")));
     }
 
-    pub fn show_runs(&self, runs: u64) {
+    pub(crate) fn show_runs(&self, runs: u64) {
         self.show(|| format!("Searching: {}", counted(runs, "run")));
     }
 
     /// "Sweeping: 3 of 16 cells".
-    pub fn show_part(&self, activity: &str, done: u64, total: u64, noun: &str) {
+    pub(crate) fn show_part(&self, activity: &str, done: u64, total: u64, noun: &str) {
         self.show(|| format!("{activity}: {} of {}", grouped(done), counted(total, noun)));
     }
 

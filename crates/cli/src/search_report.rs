@@ -47,7 +47,7 @@ impl Bounds {
     }
 
     /// Whether the user has given a limit that takes the place of the default limit on work.
-    pub fn limits_work(&self) -> bool {
+    pub(crate) fn limits_work(&self) -> bool {
         self.time_max.as_secs() < SECONDS_MAX || self.memory_bytes_max.is_some() || self.states_max.is_some()
     }
 

@@ -82,7 +82,7 @@ pub(super) fn sweep(
 fn conclusion(outcome: &Outcome) -> Option<Conclusion> {
     match outcome {
         Outcome::Refused(_) => None,
-        Outcome::Verified(_) => Some(Conclusion::Done),
+        Outcome::Verified { .. } => Some(Conclusion::Done),
         Outcome::Complete { .. } => Some(Conclusion::Unproved),
         Outcome::Incomplete { .. } => Some(Conclusion::OutOfBudget),
         Outcome::Pending | Outcome::Untriggered(_) | Outcome::NotChecked(_) => Some(Conclusion::NotChecked),
@@ -144,14 +144,14 @@ fn to_json(grid: &Grid, axes: &[Axis]) -> Value {
     let cell = |(values, cell): (Vec<&String>, &Cell)| {
         let (verdict, faults) = match &cell.outcome {
             Outcome::Violated(found) => ("violated", Some(&found.run.added)),
-            Outcome::Complete { .. } | Outcome::Verified(_) => ("not-violated", None),
+            Outcome::Complete { .. } | Outcome::Verified { .. } => ("not-violated", None),
             Outcome::Pending | Outcome::Incomplete { .. } | Outcome::Untriggered(_) | Outcome::NotChecked(_) => {
                 ("not-judged", None)
             }
             Outcome::Refused(_) => ("not-applicable", None),
         };
         let why = json::text(&cell.outcome.sentence());
-        let is_verified = matches!(cell.outcome, Outcome::Verified(_));
+        let is_verified = matches!(cell.outcome, Outcome::Verified { .. });
         json!({ "values": values, "verdict": verdict, "verified": is_verified, "faults": faults, "link": cell.link, "why": why })
     };
     json!({

@@ -49,7 +49,7 @@ impl Task<'_> {
     }
 
     /// Whether `SKIP LOCKED` passes over the next row because a hidden transaction has locked it.
-    pub fn skips_hidden_lock(&self) -> bool {
+    pub(crate) fn skips_hidden_lock(&self) -> bool {
         self.query.locking().is_some_and(|locking| locking.wait == Wait::SkipLocked) && Guesses::conflict(self.guesses)
     }
 }
@@ -173,12 +173,12 @@ impl Stamp {
         self.is_of(reader) || self.is_committed_by(snapshot)
     }
 
-    pub fn is_committed_by(self, snapshot: u32) -> bool {
+    pub(crate) fn is_committed_by(self, snapshot: u32) -> bool {
         matches!(self, Stamp::Committed(number) if number <= snapshot)
     }
 
     /// Numbers the commits from the oldest snapshot on.
-    pub fn rebase(&mut self, horizon: u32) {
+    pub(crate) fn rebase(&mut self, horizon: u32) {
         if let Stamp::Committed(number) = self {
             *number = number.saturating_sub(horizon);
         }

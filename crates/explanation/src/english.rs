@@ -131,7 +131,7 @@ impl Predicate {
     }
 
     /// That it starts or stops being true, after the name of a node.
-    pub fn becoming(&self, is_true: bool) -> String {
+    pub(crate) fn becoming(&self, is_true: bool) -> String {
         match (self, is_true) {
             (Predicate::Is(words), true) if words.ends_with("ing") => format!("starts {words}"),
             (Predicate::Is(words), false) if words.ends_with("ing") => format!("stops {words}"),
@@ -143,7 +143,7 @@ impl Predicate {
     }
 
     /// After the names of this many nodes: "are both active", "does not own volume".
-    pub fn said_of(&self, nodes: usize, is_true: bool) -> String {
+    pub(crate) fn said_of(&self, nodes: usize, is_true: bool) -> String {
         let adverb = match nodes {
             _ if !is_true => "not ",
             1 => "",

@@ -85,7 +85,7 @@ impl Fact {
         }
     }
 
-    pub fn is_set_flag(&self) -> bool {
+    pub(crate) fn is_set_flag(&self) -> bool {
         matches!(self, Fact::Is(term) if term.value == Recorded::Bool(true))
     }
 

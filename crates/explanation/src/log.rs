@@ -60,7 +60,7 @@ impl<'a> Log<'a> {
         Log { entries, visits_left: Cell::new(VISITS_MAX * records.len()) }
     }
 
-    pub fn evaluation(&self, index: usize) -> Option<Evaluation<'_>> {
+    pub(crate) fn evaluation(&self, index: usize) -> Option<Evaluation<'_>> {
         Some(Evaluation { log: self, index, expression: self.entries.get(index)?.code.expression?, hops: 0 })
     }
 
@@ -90,7 +90,7 @@ impl<'a> Log<'a> {
         self.evaluation(statement.find(|(_, entry)| entry.is_of(expression))?.0)
     }
 
-    pub fn exhaust(&self) {
+    pub(crate) fn exhaust(&self) {
         self.visits_left.set(0);
     }
 

@@ -97,7 +97,7 @@ impl Timeline {
     }
 
     /// The height of the narration area, in pixels.
-    pub fn sentence_px(&self) -> f64 {
+    pub(crate) fn sentence_px(&self) -> f64 {
         let lines = self.sentences.iter().map(|(_, lines)| lines.len()).max().unwrap_or(0);
         2.0 * MARGIN_PX + lines as f64 * LINE_PX
     }

@@ -100,7 +100,7 @@ impl<'a> Export<'a> {
         let address = carrier::address("", &link.to_string(), link.has_code(), frame);
 
         let named = named_run(link, &run).map(Arc::new);
-        let picture = Wanted { is_published: true, ..Wanted::of(link) }.picture_beside(&run, named.as_deref());
+        let picture = Wanted::of(link).picture_beside(&run, named.as_deref());
         Ok(Export { run, link, address, range, language, colour_scheme, frame, picture, named })
     }
 

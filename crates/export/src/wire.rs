@@ -7,7 +7,7 @@ use faultline_text::Text;
 use serde::{Deserialize, Serialize};
 
 /// How many bytes at each end of a file are searched for its link.
-pub const BYTES_READ_MAX: usize = BYTES_MAX + 16 * 1024;
+pub(crate) const BYTES_READ_MAX: usize = BYTES_MAX + 16 * 1024;
 
 /// The byte ranges to search. Images have their link at the start, TSV and JSON at the end.
 pub fn looked_at(file_bytes: u64) -> [(u64, u64); 2] {

@@ -11,15 +11,13 @@ pub struct Wanted {
     pub named: Option<Picture>,
     /// Whether its steps are revealed one by one, which needs rows.
     pub reveals: bool,
-    /// Whether it is an embed or an export. One that names no picture is in published posts as a timeline.
-    pub is_published: bool,
 }
 
 impl Wanted {
     pub fn of(link: &Link) -> Wanted {
         let has_key = link.view.iter().any(|view| view == REVEAL);
         let reveals = has_key && link.embed && !link.scenario.values.is_sandbox();
-        Wanted { named: link.diagram(), reveals, is_published: link.embed }
+        Wanted { named: link.diagram(), reveals }
     }
 
     /// `named` is the second run that the link names.
@@ -39,7 +37,6 @@ impl Wanted {
         match self.named {
             Some(picture) if picture != Picture::Pair => picture,
             _ if run.scenario.values.is_sandbox() => Picture::Live,
-            None if self.is_published => Picture::Timeline,
             _ => usual(),
         }
     }

@@ -100,7 +100,7 @@ impl Load {
     }
 
     /// When the measure last reaches its greatest value between two instants.
-    pub fn worst_moment(&self, from: Instant, to: Instant) -> Option<Instant> {
+    pub(crate) fn worst_moment(&self, from: Instant, to: Instant) -> Option<Instant> {
         let within = self.samples.iter().filter(|(at, _)| (from..=to).contains(at));
         within.max_by_key(|(_, value)| *value).map(|(at, _)| *at)
     }

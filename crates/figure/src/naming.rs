@@ -58,7 +58,7 @@ impl Naming {
     }
 
     /// Gives a run from the worker the verdicts that it has there under these names.
-    pub fn preset(unedited: &ShownRun, names: Names, verdicts: Vec<Verdict>) {
+    pub(crate) fn preset(unedited: &ShownRun, names: Names, verdicts: Vec<Verdict>) {
         let mut naming = Naming::new(unedited, names);
         for (result, verdict) in naming.run.run.verdicts.iter_mut().zip(verdicts) {
             result.verdict = verdict;

@@ -79,7 +79,7 @@ impl Ownership {
     }
 
     /// Whether there are several owners, and each has a colour to itself.
-    pub fn tells_apart(&self) -> bool {
+    pub(crate) fn tells_apart(&self) -> bool {
         (2..=COLOURS).contains(&self.clients.len().max(self.requests.len()))
     }
 

@@ -50,17 +50,8 @@ pub(crate) fn counterpart(run: &ShownRun) -> Option<&ShownRun> {
 impl<'a> Resolved<'a> {
     /// `run` is that of the link's scenario.
     pub fn of(link: &Link, run: &'a ShownRun) -> Resolved<'a> {
-        Resolved::wanting(Wanted::of(link), link, run)
-    }
-
-    /// The same for a file. See [`Wanted::is_published`].
-    pub fn exported(link: &Link, run: &'a ShownRun) -> Resolved<'a> {
-        Resolved::wanting(Wanted { is_published: true, ..Wanted::of(link) }, link, run)
-    }
-
-    fn wanting(wanted: Wanted, link: &Link, run: &'a ShownRun) -> Resolved<'a> {
         let named = named_run(link, run);
-        let picture = wanted.picture_beside(run, named.as_ref());
+        let picture = Wanted::of(link).picture_beside(run, named.as_ref());
         let named = named.map(|named| Named::Simulated(Box::new(named)));
         Resolved { run, entry: link.scenario_spec, picture, named }
     }

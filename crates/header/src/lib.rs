@@ -27,13 +27,13 @@ const OWN_DESIGN: Target = Target::App("1/own");
 
 pub const INTERVIEW: Entry = Entry { name: Text::new("Fundamentals", "面试路线"), target: PATH };
 pub const TOPICS: Entry = Entry { name: Text::new("Topics", "专题"), target: Target::Section("topics") };
-pub const INCIDENTS: Entry =
+pub(crate) const INCIDENTS: Entry =
     Entry { name: Text::new("Incidents", "故障复盘"), target: Target::Section(INCIDENTS_ID) };
 pub const SQL: Entry = Entry { name: Text::new("Check SQL", "检查 SQL"), target: Target::App("1/sql") };
 pub const HISTORY: Entry =
     Entry { name: Text::new("Check a history", "检查操作历史"), target: Target::App("1/history/") };
-pub const COURSE: Entry = Entry { name: Text::new("Course", "课程"), target: Target::Page("course") };
-pub const MANUAL: Entry = Entry { name: Text::new("Manual", "手册"), target: Target::Page("manual") };
+pub(crate) const COURSE: Entry = Entry { name: Text::new("Course", "课程"), target: Target::Page("course") };
+pub(crate) const MANUAL: Entry = Entry { name: Text::new("Manual", "手册"), target: Target::Page("manual") };
 pub const PLAYGROUND: Entry = Entry { name: Text::new("Playground", "编写协议"), target: OWN_DESIGN };
 
 /// Each entry, with those that open below it. A phone has none: its front page lists them.

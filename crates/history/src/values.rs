@@ -40,7 +40,7 @@ impl Values {
         value.0.checked_sub(1).map(|index| &*self.texts[index as usize])
     }
 
-    pub fn intern_set(&mut self, mut members: Vec<Value>) -> Set {
+    pub(crate) fn intern_set(&mut self, mut members: Vec<Value>) -> Set {
         members.sort_unstable();
         members.dedup();
         Set(self.sets.insert_full(members.into()).0 as u32)

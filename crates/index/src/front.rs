@@ -13,7 +13,6 @@ pub const PITCH: Text = Text::new(
 );
 pub const CALL_TO_ACTION: Text = Text::new("Learn the fundamentals", "开始面试路线");
 pub const FINE_PRINT: Text = Text::new("No sign-up. Share any run as a link.", "无需注册，每次运行都能通过链接分享。");
-pub const MANUAL: Text = Text::new("Manual", "手册");
 /// The manual's folder in the site.
 pub const MANUAL_FOLDER: &str = "manual";
 pub const SOURCE: Text = Text::new("Source code", "源代码");
@@ -21,14 +20,11 @@ pub const SANDBOX: Text = Text::new("Play", "试玩");
 
 pub const TOPICS: Text = Text::new("Topics", "专题");
 pub const INTERVIEW: Text = Text::new("Fundamentals", "面试路线");
-pub const INTERVIEW_INVITATION: Text =
-    Text::new("The fundamentals in order, with flashcards.", "按顺序学基础，再用闪卡自测。");
 pub const INTERVIEW_FOLDER: &str = "interview";
 pub const COURSE: Text = Text::new("Course", "课程");
 pub const COURSE_FOLDER: &str = "course";
 pub const CHECK_SQL: Text = Text::new("Check SQL", "检查 SQL");
 pub const SQL_INVITATION: Text = Text::new("Can your SQL transactions deadlock?", "你的 SQL 事务会死锁吗？");
-pub const CHECK_HISTORY: Text = Text::new("Check a history", "检查操作历史");
 pub const PLAYGROUND: Text = Text::new("Playground", "编写协议");
 pub const CHOOSE_FILE: Text = Text::new("Choose a file", "选择文件");
 

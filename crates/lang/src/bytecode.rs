@@ -11,7 +11,7 @@ use faultline_text::{Text, say};
 pub const NODE_ATTRIBUTES: [&str; 3] = ["name", "number", "peers"];
 
 /// The index of a comparison whose operands are not observed.
-pub const UNPROBED: u16 = u16::MAX;
+pub(crate) const UNPROBED: u16 = u16::MAX;
 
 /// The methods of components that only they or the compiler call.
 const INTERNAL_METHODS: &str = "main begin commit rollback savepoint release_savepoint rollback_to_savepoint failover \

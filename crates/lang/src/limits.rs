@@ -2,16 +2,16 @@
 
 pub const SOURCE_BYTES: usize = 16 * 1024;
 /// Of expressions and blocks in the source.
-pub const SYNTAX_DEPTH: usize = 64;
+pub(crate) const SYNTAX_DEPTH: usize = 64;
 /// Of all functions together. A `finally` block is compiled once for each way out of it.
-pub const INSTRUCTIONS: usize = 30_000;
+pub(crate) const INSTRUCTIONS: usize = 30_000;
 /// Per function, including the hidden ones of loops.
-pub const LOCALS: usize = 128;
-pub const NAME_BYTES: usize = 40;
+pub(crate) const LOCALS: usize = 128;
+pub(crate) const NAME_BYTES: usize = 40;
 /// Reported at once.
-pub const ERRORS: usize = 20;
+pub(crate) const ERRORS: usize = 20;
 /// Enums, dataclasses and exception classes together.
-pub const TYPES: usize = 32;
+pub(crate) const TYPES: usize = 32;
 /// Of an enum, and the fields of a dataclass.
 pub const MEMBERS: usize = 64;
 pub const NODES: usize = 16;
@@ -27,14 +27,14 @@ pub const STEPS: u32 = 100_000;
 /// Per run, shared equally by the nodes. The properties have as many again.
 pub const RUN_STEPS: u32 = 10_000_000;
 /// Of calls, and of containers inside containers.
-pub const DEPTH: usize = 32;
+pub(crate) const DEPTH: usize = 32;
 /// A node's fields and waiting tasks, packed.
-pub const NODE_BYTES: usize = 16 * 1024;
+pub(crate) const NODE_BYTES: usize = 16 * 1024;
 /// A `Database`'s row versions, index records and locks, encoded.
-pub const DATABASE_BYTES: usize = 60 * 1024;
+pub(crate) const DATABASE_BYTES: usize = 60 * 1024;
 pub const TASKS: usize = 32;
 /// Sending a message costs this many steps.
-pub const MESSAGE_STEPS: usize = 50;
-pub const MESSAGE_BYTES: usize = 4 * 1024;
+pub(crate) const MESSAGE_STEPS: usize = 50;
+pub(crate) const MESSAGE_BYTES: usize = 4 * 1024;
 /// The longest duration, in microseconds: 365 days.
 pub const DURATION_MICROS: i64 = 365 * 24 * 3_600 * 1_000_000;

@@ -68,7 +68,7 @@ impl<'a, 's> Observer<'a, 's> {
         Observer { system, snapshot, nodes: Vec::new(), read: Vec::new(), first_read: None, line, own_lines, now: None }
     }
 
-    pub fn of_view(system: &'a System, snapshot: &'a dyn Fn(u8) -> Snapshot<'s>, now: i64) -> Self {
+    pub(crate) fn of_view(system: &'a System, snapshot: &'a dyn Fn(u8) -> Snapshot<'s>, now: i64) -> Self {
         Observer { now: Some(now), ..Observer::new(system, snapshot, 0..=0) }
     }
 }

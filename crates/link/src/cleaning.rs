@@ -153,7 +153,7 @@ impl Cleaned {
     }
 
     /// Whether the link ends in an ellipsis, so that an unknown part is missing.
-    pub fn is_truncated(&self) -> bool {
+    pub(crate) fn is_truncated(&self) -> bool {
         let text = self.text();
         text.ends_with('…') || text.ends_with("...")
     }

@@ -18,12 +18,12 @@ use std::ops::Range;
 /// The length of one base latency.
 const UNIT_PX: f64 = 32.0;
 /// The minimum distance between stations. It is smaller in a run with a story, which has few of them.
-pub const GAP_PX_MIN: f64 = 12.0;
+pub(crate) const GAP_PX_MIN: f64 = 12.0;
 const STORY_GAP_PX_MIN: f64 = 4.0;
 /// With more bands than this, their ends are not stations.
 const BANDS_MAX: usize = 96;
 /// The maximum distance between stations.
-pub const GAP_PX_MAX: f64 = 64.0;
+pub(crate) const GAP_PX_MAX: f64 = 64.0;
 
 /// A gap of this many base latencies gets an axis break.
 const CUT_UNITS: u64 = 10;

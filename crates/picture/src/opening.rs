@@ -12,12 +12,6 @@ pub fn opening(run: &ShownRun, language: Language, orientation: Orientation, siz
     draw(run, &axis, &layout, language)
 }
 
-/// The same with the faults that lead to a failure in view.
-pub fn opening_with_faults(run: &ShownRun, language: Language, orientation: Orientation, size: (f64, f64)) -> String {
-    let (axis, layout) = lay_out(run, orientation, size);
-    draw(run, &layout.resting_axis(run, &axis).unwrap_or(axis), &layout, language)
-}
-
 fn lay_out(run: &ShownRun, orientation: Orientation, size: (f64, f64)) -> (Axis, Layout) {
     let axis = Axis::of(run, Scale::Folded);
     let layout = Layout::fit(run, &axis, &Flow::of(run, &axis), orientation, size, 1.0);

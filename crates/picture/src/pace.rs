@@ -17,7 +17,7 @@ pub fn px_per_second(distance_px: f64) -> f64 {
 }
 
 /// How long a reader needs for a sentence, in milliseconds.
-pub fn reading_ms(sentence: &str) -> f64 {
+pub(crate) fn reading_ms(sentence: &str) -> f64 {
     let letters: f64 = sentence.chars().map(|letter| if is_han(letter) { 120.0 } else { 40.0 }).sum();
     (1_200.0 + letters).min(7_000.0)
 }

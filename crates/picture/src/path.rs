@@ -93,7 +93,7 @@ impl Path {
     }
 
     /// A quadratic Bézier curve through the control point (`by_x`, `by_y`).
-    pub fn bow(&mut self, by_x: f64, by_y: f64, x: f64, y: f64) -> &mut Path {
+    pub(crate) fn bow(&mut self, by_x: f64, by_y: f64, x: f64, y: f64) -> &mut Path {
         self.go('q', &[(by_x, by_y), (x, y)])
     }
 

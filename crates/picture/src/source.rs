@@ -11,7 +11,7 @@ use faultline_text::{Language, Text, say};
 use qrcodegen::{QrCode, QrCodeEcc};
 
 /// What version 20 of a QR code holds. A denser one cannot be scanned from a phone's screen.
-pub const QR_BYTES_MAX: usize = 858;
+pub(crate) const QR_BYTES_MAX: usize = 858;
 /// The blank border that scanners need, in modules.
 const QUIET_ZONE: i32 = 4;
 /// A code with more modules than this has smaller ones.

@@ -135,7 +135,7 @@ pub fn write(flow: &FlowLayout, view: &View) -> String {
 }
 
 /// The same in the view's layout with a panel added.
-pub fn write_in(layout: &Layout, flow: &FlowLayout, view: &View) -> String {
+pub(crate) fn write_in(layout: &Layout, flow: &FlowLayout, view: &View) -> String {
     write_above(layout, flow, view, &Strip::default())
 }
 
@@ -320,13 +320,13 @@ pub struct Style<'a> {
 
 impl Style<'_> {
     pub const NAME: Style<'static> = Style { class: "name", size: 13.0 * BOLD };
-    pub const NAME_ABOVE: Style<'static> = Style { class: "name small middle", size: 12.0 * BOLD };
+    pub(crate) const NAME_ABOVE: Style<'static> = Style { class: "name small middle", size: 12.0 * BOLD };
     pub const ID: Style<'static> = Style { class: "key tiny", size: 11.0 };
-    pub const PILL: Style<'static> = Style { class: "status", size: 11.0 * BOLD };
+    pub(crate) const PILL: Style<'static> = Style { class: "status", size: 11.0 * BOLD };
     pub const KEY: Style<'static> = Style { class: "key small", size: 12.0 };
-    pub const KEY_ABOVE: Style<'static> = Style { class: "key tiny middle", size: 11.0 };
+    pub(crate) const KEY_ABOVE: Style<'static> = Style { class: "key tiny middle", size: 11.0 };
     pub const VALUE: Style<'static> = Style { class: "datum", size: 13.0 * BOLD };
-    pub const VALUE_BELOW: Style<'static> = Style { class: "datum small middle", size: 12.0 * BOLD };
+    pub(crate) const VALUE_BELOW: Style<'static> = Style { class: "datum small middle", size: 12.0 * BOLD };
 
     pub fn width(&self, words: &str) -> f64 {
         text_metrics::width(words) * self.size / text_metrics::LABEL_PX

@@ -8,8 +8,8 @@ pub const LABEL_PX: f64 = 13.0;
 /// How much wider bold text is.
 pub const BOLD: f64 = 1.1;
 /// The line height of a label, without and with Han characters, whose fonts are taller.
-pub const LATIN_HEIGHT_PX: f64 = 17.0;
-pub const HAN_HEIGHT_PX: f64 = 20.0;
+pub(crate) const LATIN_HEIGHT_PX: f64 = 17.0;
+pub(crate) const HAN_HEIGHT_PX: f64 = 20.0;
 
 /// A sentence wider than this many Latin characters gets a smaller font on a phone.
 const LONG: usize = 112;
@@ -30,7 +30,7 @@ pub fn height(text: &str) -> f64 {
 }
 
 /// Whether a character is Han or full-width punctuation, and so one em wide.
-pub fn is_han(letter: char) -> bool {
+pub(crate) fn is_han(letter: char) -> bool {
     matches!(letter, '\u{2E80}'..='\u{9FFF}' | '\u{F900}'..='\u{FAFF}' | '\u{FE30}'..='\u{FE4F}' | '\u{FF00}'..='\u{FFEF}')
 }
 

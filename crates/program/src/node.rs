@@ -66,7 +66,7 @@ impl Instance {
     }
 
     /// The presentation of a catalogue program. A borrowed one only draws cards and labels arrows.
-    pub fn own_presentation(&self) -> Option<&Presentation> {
+    pub(crate) fn own_presentation(&self) -> Option<&Presentation> {
         self.presentation.get()?.as_ref().filter(|presentation| !presentation.is_borrowed)
     }
 }

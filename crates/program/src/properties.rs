@@ -165,7 +165,7 @@ pub fn stopped(name: &Text, error: &Error) -> Text {
     say!("{name} stops on {error}", "{name:#} 出错，{error:#}")
 }
 
-pub fn at_limit(name: &str, error: &Error) -> Text {
+pub(crate) fn at_limit(name: &str, error: &Error) -> Text {
     let error = on_line(error);
     say!("{name} reaches a limit of the simulator on {error}", "{name} 达到模拟器的上限，{error:#}")
 }

@@ -49,7 +49,7 @@ pub fn erased_evidence(topology: &Topology, can_crash: &dyn Fn(NodeId) -> bool) 
 }
 
 /// The tasks that end with an exception that nobody sees, in a few interleavings without faults.
-pub fn dying_tasks(topology: &Topology, until: Span) -> Vec<Warning> {
+pub(crate) fn dying_tasks(topology: &Topology, until: Span) -> Vec<Warning> {
     let latency = Distribution::Uniform { from: TICK, to: topology.base_latency };
     let random = Topology { latency, ..topology.clone() };
     let mut deaths = Crashes(Vec::new());

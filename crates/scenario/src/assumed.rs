@@ -10,7 +10,7 @@ use faultline_text::{Text, say};
 use std::mem::discriminant;
 
 /// What the keys begin with. No parameter's key has a dot, so none can collide.
-pub const PREFIX: &str = "assume.";
+pub(crate) const PREFIX: &str = "assume.";
 const KEYS: [&str; 8] = ["faults", "stops", "reliable", "max-pause", "max-delay", "max-downtime", "clocks", "also"];
 const NONE: &str = "none";
 /// The limit of the fault counts, as in a program's `assume`.

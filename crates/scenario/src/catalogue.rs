@@ -13,7 +13,7 @@ use faultline_sim::time::Instant;
 use std::iter;
 
 /// The IDs of the default scenario, which is a failure, and of its fix.
-pub const FRONT_SCENARIOS: [&str; 2] = ["redis-lock-pause", "redis-lock-pause-fenced"];
+pub(crate) const FRONT_SCENARIOS: [&str; 2] = ["redis-lock-pause", "redis-lock-pause-fenced"];
 
 /// A list of protocols: `faultline::protocols::CATALOGUE`, or a test's own.
 #[derive(Clone, Copy)]

@@ -94,10 +94,10 @@ impl About {
 }
 
 /// The default seed.
-pub const SEED_DEFAULT: u64 = 1;
+pub(crate) const SEED_DEFAULT: u64 = 1;
 
 /// The default run length. It exceeds the products' default timeouts, which are at most a minute.
-pub const UNTIL_DEFAULT: Span = Span::seconds(120);
+pub(crate) const UNTIL_DEFAULT: Span = Span::seconds(120);
 
 impl Scenario {
     /// The protocol with default parameters and no faults.

@@ -365,19 +365,19 @@ impl IncrementalRun {
 
     /// A fingerprint of the state at the end of an instant, for cycle detection. `None` within an instant, or if
     /// randomness or pending faults could make equal states diverge.
-    pub fn cycle_fingerprint(&self) -> Option<u64> {
+    pub(crate) fn cycle_fingerprint(&self) -> Option<u64> {
         let driver = &self.driver;
         let ends_instant = matches!(driver.next(), Next::Act(Act { at, .. }) if at > driver.now());
         (ends_instant && !driver.draws() && !driver.is_awaiting_faults()).then(|| driver.shape())
     }
 
     /// When the state of any property last changed.
-    pub fn last_property_change(&self) -> Instant {
+    pub(crate) fn last_property_change(&self) -> Instant {
         self.recording.watcher.last_change
     }
 
     /// Whether a liveness property is still waiting to be met.
-    pub fn has_pending_property(&self) -> bool {
+    pub(crate) fn has_pending_property(&self) -> bool {
         self.recording.watcher.has_pending()
     }
 

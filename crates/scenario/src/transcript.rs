@@ -27,7 +27,11 @@ pub fn transcript(run: &Run, spec: Option<&'static ScenarioSpec>) -> String {
 }
 
 /// Streams the transcript, for long runs.
-pub fn write_transcript(run: &Run, scenario_spec: Option<&'static ScenarioSpec>, out: &mut dyn Write) -> fmt::Result {
+pub(crate) fn write_transcript(
+    run: &Run,
+    scenario_spec: Option<&'static ScenarioSpec>,
+    out: &mut dyn Write,
+) -> fmt::Result {
     let link = Link { scenario_spec, ..Link::of(run.scenario.clone()) };
     writeln!(out, "{link}")?;
     writeln!(out, "model {}", run.scenario.protocol.version())?;
@@ -79,7 +83,7 @@ fn starts_or_crashes(run: &Run, kind: StepKind) -> bool {
 }
 
 /// Writes the verdicts, the number of events and the digest.
-pub fn write_verdicts(run: &Run, out: &mut dyn Write) -> fmt::Result {
+pub(crate) fn write_verdicts(run: &Run, out: &mut dyn Write) -> fmt::Result {
     for result in &run.verdicts {
         let word = result.verdict.word();
         let id = result.property.id;

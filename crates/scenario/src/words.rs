@@ -274,7 +274,7 @@ fn ordinal_number(number: u32) -> String {
 }
 
 /// A protocol inside a sentence. A program's name is a whole question.
-pub fn referred_to(protocol: &dyn Protocol) -> Text {
+pub(crate) fn referred_to(protocol: &dyn Protocol) -> Text {
     if protocol.id() == crate::program::ID { Text::new("this program", "该程序") } else { protocol.name() }
 }
 

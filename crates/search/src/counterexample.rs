@@ -111,22 +111,22 @@ impl Trial {
     }
 
     /// Counts a pending liveness property as violated, for callers that have already found a cycle.
-    pub fn content_with_never(self, never: bool) -> Trial {
+    pub(crate) fn content_with_never(self, never: bool) -> Trial {
         Trial { never, ..self }
     }
 
     /// Shrinks only within the lists of faults that pass this filter.
-    pub fn allowing(self, is_allowed: impl Fn(&[Fault]) -> bool + Send + Sync + 'static) -> Trial {
+    pub(crate) fn allowing(self, is_allowed: impl Fn(&[Fault]) -> bool + Send + Sync + 'static) -> Trial {
         Trial { is_allowed: Box::new(is_allowed), ..self }
     }
 
     /// Checks liveness only in runs whose added faults end, except that this many nodes may stay down.
-    pub fn after_recovery(self, stops: u8) -> Trial {
+    pub(crate) fn after_recovery(self, stops: u8) -> Trial {
         Trial { stops: Some(stops), ..self }
     }
 
     /// Counts a violation only if no added crash has exceeded this limit before it.
-    pub fn restarting_within(self, downtime: Option<DowntimeLimit>) -> Trial {
+    pub(crate) fn restarting_within(self, downtime: Option<DowntimeLimit>) -> Trial {
         Trial { downtime, ..self }
     }
 
@@ -188,7 +188,7 @@ impl Trial {
     }
 
     /// The shrunk counterexample; `None` if these faults do not violate the property.
-    pub fn minimised(&self, added: Vec<Fault>, property: &'static Property) -> Option<Found> {
+    pub(crate) fn minimised(&self, added: Vec<Fault>, property: &'static Property) -> Option<Found> {
         if !self.violates(&added, property) {
             return None;
         }
@@ -247,7 +247,7 @@ impl Trial {
 
     /// The faults with one removed and another retimed, if any such list violates the property. A fault often only
     /// shifts what a second one hits.
-    pub fn without_one(&self, faults: &[Fault], property: &'static Property) -> Option<Vec<Fault>> {
+    pub(crate) fn without_one(&self, faults: &[Fault], property: &'static Property) -> Option<Vec<Fault>> {
         (0..faults.len()).filter(|index| !faults[*index].is_recovery()).find_map(|removed| {
             let mut fewer = faults.to_vec();
             let own = read_span(&fewer.remove(removed)).map(i64::abs);
@@ -281,7 +281,7 @@ impl Trial {
 
     /// Whether every added restart finds its node down. Rounding can move one before its crash, and a liveness violation
     /// would then seem to outlast the restart.
-    pub fn restarts_apply(&self, added: &[Fault]) -> bool {
+    pub(crate) fn restarts_apply(&self, added: &[Fault]) -> bool {
         let indexed = (self.scenario.faults.len() as FaultIndex..).zip(added);
         let mut restarts = indexed.filter(|(_, fault)| matches!(fault, Fault::Restart { .. })).peekable();
         restarts.peek().is_none() || {

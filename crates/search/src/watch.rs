@@ -61,7 +61,7 @@ impl Watch {
 
     /// The liveness properties that are pending, or have been after `step`. If the run was then in its present state, they
     /// never become true from some point on.
-    pub fn pending_since(&self, step: usize) -> Vec<usize> {
+    pub(crate) fn pending_since(&self, step: usize) -> Vec<usize> {
         let was_pending = |watched: &&Watched| watched.is_pending || watched.met.is_some_and(|met| met > step);
         let liveness = self.0.iter().filter(|watched| watched.kind == PropertyKind::Eventually);
         liveness.filter(was_pending).map(|watched| watched.place).collect()
@@ -142,7 +142,7 @@ impl Record {
         }
     }
 
-    pub fn cut_back(&mut self, mark: Mark) {
+    pub(crate) fn cut_back(&mut self, mark: Mark) {
         self.0.messages.truncate(mark.messages);
         self.0.locals.truncate(mark.locals);
         self.0.steps.truncate(mark.steps);

@@ -22,7 +22,7 @@ pub enum Load {
 
 impl Load {
     /// Caps a ten-second run at a million requests.
-    pub const MOST: u32 = 100_000;
+    pub(crate) const MOST: u32 = 100_000;
     /// The page's presets, in the order in which it suggests them.
     pub const OFFERED: [Load; 5] =
         [Load::Steady(10), Load::Steady(100), Load::Steady(1_000), Load::Steady(10_000), Load::Sale];

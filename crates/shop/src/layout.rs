@@ -50,7 +50,7 @@ impl Request {
         }
     }
 
-    pub fn is_of_the_sale(self) -> bool {
+    pub(crate) fn is_of_the_sale(self) -> bool {
         matches!(self, Request::Purchase | Request::LatePurchase)
     }
 }

@@ -43,7 +43,7 @@ pub(super) type Listed = (u64, u32);
 
 impl Counts {
     /// Counters that take about one byte per name, for a run without snapshots.
-    pub fn paged() -> Counts {
+    pub(crate) fn paged() -> Counts {
         Counts { paged: Some(SortedMap::new()), ..Counts::default() }
     }
 
@@ -78,7 +78,7 @@ impl Counts {
     }
 
     /// Freezes the mutable layer, so that later clones share it.
-    pub fn freeze(&mut self) {
+    pub(crate) fn freeze(&mut self) {
         let mut layer: Vec<(Key, u32)> = std::mem::take(&mut self.open).into_iter().collect();
         while let Some(older) = self.frozen.pop_if(|older| older.len() <= layer.len() * MERGE_FACTOR) {
             layer = merged(&older, &layer);

@@ -78,7 +78,7 @@ impl Hasher {
 
     /// Hashes items regardless of their order, as a sum of mixed hashes keyed by `key`. Inside [`encoded`] it writes
     /// their sorted encodings.
-    pub fn multiset<T>(
+    pub(crate) fn multiset<T>(
         &mut self,
         key: u64,
         items: impl Iterator<Item = T>,

@@ -127,18 +127,6 @@ impl Part {
 }
 
 impl World {
-    /// Restores a world from a row, with a trace of the messages, records and timers that it refers to. `self` must
-    /// have the same topology.
-    ///
-    /// # Panics
-    /// If the row does not come from [`World::take_apart`] on such a world.
-    pub fn put_together<'a>(&self, row: &[u32], part: impl Fn(u32) -> &'a Part) -> (World, Trace) {
-        let mut world = self.clone();
-        let mut trace = Trace::default();
-        world.restore(Scope::All, row, &part, &mut trace);
-        (world, trace)
-    }
-
     /// Like [`World::put_together`], in place. The row may lack messages. Nodes outside the scope stay as they are.
     pub fn restore<'a>(&mut self, scope: Scope, row: &[u32], part: &dyn Fn(u32) -> &'a Part, trace: &mut Trace) {
         let (nodes, rest) = row[TIME_WORDS..].split_at(self.nodes.len());
@@ -193,11 +181,6 @@ impl World {
 
 fn time_of(row: &[u32]) -> Instant {
     Instant::from_micros(u64::from(row[0]) | u64::from(row[1]) << 32)
-}
-
-/// The IDs of the node components in a row.
-pub fn nodes_of(row: &[u32], nodes: usize) -> &[u32] {
-    &row[TIME_WORDS..][..nodes]
 }
 
 /// Visits every record and timer index in a node's runtime state, in a fixed order.

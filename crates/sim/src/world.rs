@@ -212,7 +212,7 @@ impl Due {
     }
 
     /// Whether this is the second copy of a duplicated message, whose name has already occurred.
-    pub fn is_second_copy(&self) -> bool {
+    pub(crate) fn is_second_copy(&self) -> bool {
         self.class == CLASS_DELIVER && self.ordinal & 1 == 1
     }
 

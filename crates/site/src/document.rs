@@ -85,7 +85,7 @@ impl Document<'_> {
     }
 
     /// A page that `static/study/<script>.js` runs, and its path.
-    pub fn study_page(
+    pub(crate) fn study_page(
         &self,
         [title, description]: [&Text; 2],
         script: &str,

@@ -50,7 +50,7 @@ impl Shell {
         Some(url).filter(|url| !url.is_empty())
     }
 
-    pub fn front_page(&self, frames: &Markup) -> Result<String, Failure> {
+    pub(crate) fn front_page(&self, frames: &Markup) -> Result<String, Failure> {
         let (begin, end) = FIRST_FRAME;
         replaced(&self.0, &[(BODY, &format!("{BODY}{begin}{}\n{end}", frames.0))])
     }
@@ -78,7 +78,7 @@ impl Shell {
     }
 
     /// The elements that name the icon and the worker, for the head of a document. `up` leads to the site's root.
-    pub fn icon_and_worker(&self, up: &str) -> Result<Markup, Failure> {
+    pub(crate) fn icon_and_worker(&self, up: &str) -> Result<Markup, Failure> {
         let icon = between(&self.0, "<link rel=\"icon\"", "/>")?.replace("./", up);
         let worker = between(&self.0, "<meta name=\"faultline-worker\"", ">")?;
         Ok(html! { (PreEscaped(icon)) (PreEscaped(worker)) })

@@ -28,19 +28,19 @@ impl Clock {
         Clock { date: date.unwrap_or(Date::DEFAULT), delay: SECOND }
     }
 
-    pub fn is_read_by(self, document: &Document) -> bool {
+    pub(crate) fn is_read_by(self, document: &Document) -> bool {
         document.setup.iter().chain(checked(document)).any(reads_clock)
     }
 
     /// The clock on which the sessions share the setup's second, if this is not that one and both read the time.
     /// Only a time with a fraction then tells them apart.
-    pub fn shared_by(self, document: &Document) -> Option<Clock> {
+    pub(crate) fn shared_by(self, document: &Document) -> Option<Clock> {
         let is_stamped = document.setup.iter().any(|entry| reads_clock(entry) && entry.lexemes.include("ON UPDATE"));
         let is_compared = document.setup.iter().any(reads_clock) && (is_stamped || checked(document).any(reads_clock));
         (is_compared && self.delay == SECOND).then_some(Clock { delay: SECOND / 10, ..self })
     }
 
-    pub fn unix_time(self, place: Place) -> i64 {
+    pub(crate) fn unix_time(self, place: Place) -> i64 {
         self.microseconds(place) / SECOND
     }
 
@@ -48,7 +48,7 @@ impl Clock {
         Datum::Timestamp(if has_fraction { self.microseconds(place) } else { self.unix_time(place) * SECOND })
     }
 
-    pub fn assumption(self) -> Text {
+    pub(crate) fn assumption(self) -> Text {
         let date = self.date;
         say!(
             "The clock is fixed: {date} 12:00:00 UTC in the setup and in defaults, and at most one second later in the sessions.",

@@ -99,7 +99,7 @@ impl Entry {
     }
 
     /// A plain `SELECT` with a printed result gives the table's rows instead.
-    pub fn may_begin_session(&self) -> bool {
+    pub(crate) fn may_begin_session(&self) -> bool {
         let lexemes = &self.lexemes;
         let reads = lexemes.begin("SELECT") && lexemes.include("FROM") && !self.is_inspection();
         lexemes.begin("BEGIN|START TRANSACTION|UPDATE|DELETE")
@@ -107,7 +107,7 @@ impl Entry {
     }
 
     /// Whether it only shows the server's state, its settings or a plan.
-    pub fn is_inspection(&self) -> bool {
+    pub(crate) fn is_inspection(&self) -> bool {
         let lexemes = &self.lexemes;
         let count = |word| lexemes.iter().filter(|lexeme| lexeme.is(word)).count();
         let is_about_server = match count("FROM") {

@@ -124,7 +124,7 @@ impl Action {
     }
 
     /// Whether it only moves the playhead, starts playback or delivers a scene.
-    pub fn moves_only(&self) -> bool {
+    pub(crate) fn moves_only(&self) -> bool {
         matches!(
             self,
             Action::Drag(_)

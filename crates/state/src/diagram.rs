@@ -34,8 +34,9 @@ impl State {
             return Picture::Pair;
         }
 
-        let wanted = Wanted { named: self.picture, reveals: self.frame.reveals, is_published: self.frame.embedded };
-        let preferred = if self.picture.is_none() { self.preferred_picture } else { None };
+        let wanted = Wanted { named: self.picture, reveals: self.frame.reveals };
+        // An embed shows every reader the same picture.
+        let preferred = if self.picture.is_none() && !self.frame.embedded { self.preferred_picture } else { None };
         wanted.picture(&player.run, || player.other_run().is_some(), || preferred.unwrap_or(player.suited_picture))
     }
 
@@ -153,7 +154,7 @@ impl State {
     }
 
     /// The last stop before the playhead.
-    pub fn previous_stop(&self) -> Option<EventIndex> {
+    pub(crate) fn previous_stop(&self) -> Option<EventIndex> {
         self.stops().iter().copied().rfind(|stop| *stop < self.player.cursor)
     }
 }

@@ -35,7 +35,7 @@ pub fn has_played(state: &State) -> bool {
 
 impl State {
     /// Applies a host command.
-    pub fn obey(&mut self, order: &Order) {
+    pub(crate) fn obey(&mut self, order: &Order) {
         match order {
             // The reply is sent elsewhere.
             Order::Hello | Order::Poster => {}

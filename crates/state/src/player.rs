@@ -133,7 +133,7 @@ pub struct PlayerState {
 }
 
 /// How many earlier runs are kept as thumbnails.
-pub const EARLIER_MAX: usize = 6;
+pub(crate) const EARLIER_MAX: usize = 6;
 
 impl PlayerState {
     /// Runs and lays out a scenario, with the playhead at its start.
@@ -242,7 +242,7 @@ impl PlayerState {
     }
 
     /// Moves the playhead with an animation.
-    pub fn glide(&mut self, to: EventIndex) {
+    pub(crate) fn glide(&mut self, to: EventIndex) {
         self.seek(to);
         self.glides = true;
     }
@@ -330,14 +330,14 @@ impl PlayerState {
     }
 
     /// Compares the run with the same seed and faults under another protocol; `None` ends the comparison.
-    pub fn compare_with(&mut self, protocol: Option<&'static dyn Protocol>) {
+    pub(crate) fn compare_with(&mut self, protocol: Option<&'static dyn Protocol>) {
         let protocol = protocol.filter(|_| !self.is_sandbox());
         self.compared = protocol.map(|protocol| partial_run::begin(carry(&self.run, protocol).scenario));
         self.has_settings = false;
     }
 
     /// Compares the run with another scenario, if given.
-    pub fn compare_settings(&mut self, scenario: Option<Scenario>) {
+    pub(crate) fn compare_settings(&mut self, scenario: Option<Scenario>) {
         if let Some(scenario) = scenario {
             self.compared = Some(partial_run::begin(scenario));
             self.has_settings = true;
@@ -345,7 +345,7 @@ impl PlayerState {
     }
 
     /// Compresses the time axis, or shows it to scale.
-    pub fn rescale(&mut self, scale: Scale) {
+    pub(crate) fn rescale(&mut self, scale: Scale) {
         self.axis = own_axis(&self.run, scale, self.picture);
     }
 
@@ -367,7 +367,7 @@ impl PlayerState {
     }
 
     /// Replaces the run; the caller places the playhead.
-    pub fn replace_run(&mut self, run: Shared<ShownRun>) {
+    pub(crate) fn replace_run(&mut self, run: Shared<ShownRun>) {
         self.axis = own_axis(&run, self.axis.scale(), self.picture);
         self.run = run;
         self.before = None;

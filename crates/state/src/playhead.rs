@@ -9,7 +9,7 @@ use faultline_sim::trace::{EventIndex, NodeId, StepIndex};
 use faultline_text::Text;
 
 /// The event that a move leads to from `cursor`.
-pub fn destination(run: &ShownRun, cursor: EventIndex, by: Move) -> EventIndex {
+pub(crate) fn destination(run: &ShownRun, cursor: EventIndex, by: Move) -> EventIndex {
     let last = run.len().saturating_sub(1);
     match by {
         Move::Next => cursor.saturating_add(1).min(last),
@@ -28,7 +28,7 @@ pub fn resting_event(run: &ShownRun) -> EventIndex {
 }
 
 /// The node above or below in the order of the lanes.
-pub fn neighbour(run: &ShownRun, node: NodeId, by: Move) -> NodeId {
+pub(crate) fn neighbour(run: &ShownRun, node: NodeId, by: Move) -> NodeId {
     let last = run.topology.nodes.len().saturating_sub(1) as u8;
     match by {
         Move::NodeAbove => NodeId(node.0.saturating_sub(1)),
@@ -45,7 +45,7 @@ pub fn first_difference(old: &ShownRun, new: &ShownRun) -> Option<EventIndex> {
 }
 
 /// The playhead after a fault edit: the same time, or the first differing event if that is earlier.
-pub fn after_edit(old: &ShownRun, new: &ShownRun, cursor: EventIndex) -> EventIndex {
+pub(crate) fn after_edit(old: &ShownRun, new: &ShownRun, cursor: EventIndex) -> EventIndex {
     match first_difference(old, new) {
         Some(differs) if differs <= cursor => differs,
         _ => cursor.min(new.len().saturating_sub(1)),
@@ -62,7 +62,7 @@ pub fn telling(old: &ShownRun, new: &ShownRun) -> EventIndex {
 }
 
 /// The edited run's headline verdict, if it changed.
-pub fn edit_notice(old: &ShownRun, new: &ShownRun) -> Option<&'static Text> {
+pub(crate) fn edit_notice(old: &ShownRun, new: &ShownRun) -> Option<&'static Text> {
     let verdict = |run: &ShownRun| run.asked().map(|result| outcome(run, result).1);
     // Once nothing fails, the headline may move on to an unrelated property.
     let was = old.asked()?;
@@ -71,12 +71,12 @@ pub fn edit_notice(old: &ShownRun, new: &ShownRun) -> Option<&'static Text> {
 }
 
 /// The playhead after a parameter or seed change: the same time, or the end of a shorter run.
-pub fn at_instant(new: &ShownRun, at: Instant) -> EventIndex {
+pub(crate) fn at_instant(new: &ShownRun, at: Instant) -> EventIndex {
     new.trace.event_at(at)
 }
 
 /// The event if its time is unchanged, or else the last event at that time.
-pub fn at_event(run: &ShownRun, event: EventIndex, at: Instant) -> EventIndex {
+pub(crate) fn at_event(run: &ShownRun, event: EventIndex, at: Instant) -> EventIndex {
     let same = event < run.len() && run.trace.event(event).at == at;
     if same { event } else { at_instant(run, at) }
 }

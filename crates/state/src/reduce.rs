@@ -272,7 +272,7 @@ impl State {
     }
 
     /// Announces the event at the playhead once its scene is computed.
-    pub fn say_scene(&mut self) {
+    pub(crate) fn say_scene(&mut self) {
         if self.player.behind {
             self.says_when_shown = true;
             return;

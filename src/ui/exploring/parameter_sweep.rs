@@ -60,7 +60,7 @@ fn cell(app: &AppContext, Cell { link, outcome }: &Cell) -> Html {
     let (class, sign) = match outcome {
         Outcome::Violated(_) => ("violated", "✕ "),
         Outcome::Complete { .. } => ("complete", "○ "),
-        Outcome::Verified(_) => ("verified", "✓ "),
+        Outcome::Verified { .. } => ("verified", "✓ "),
         Outcome::Incomplete { .. } | Outcome::Untriggered(_) | Outcome::NotChecked(_) => ("incomplete", ""),
         Outcome::Pending | Outcome::Refused(_) => return html! { <td class="muted" {title}>{ label }</td> },
     };

@@ -23,7 +23,7 @@ struct End {
 
 impl Order {
     /// Records the end of the current level.
-    pub fn end_level<S>(&mut self, shards: &[Shard<S>]) {
+    pub(crate) fn end_level<S>(&mut self, shards: &[Shard<S>]) {
         let indices: Box<[u32]> = shards.iter().map(Shard::len).collect();
         self.ends.push(End { position: indices.iter().sum(), indices });
     }

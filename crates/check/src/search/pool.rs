@@ -59,7 +59,7 @@ impl<'scope, 'env, W: Work> Pool<'scope, 'env, W> {
     }
 
     /// Spawns any missing helpers, and returns whether there is at least one.
-    pub fn has_helpers(&mut self) -> bool {
+    pub(crate) fn has_helpers(&mut self) -> bool {
         while self.helpers.len() < self.wanted {
             let slot = self.slot;
             let worker = WorkerId { number: self.helpers.len() + 1, of: self.wanted + 1 };

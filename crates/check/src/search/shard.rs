@@ -128,7 +128,7 @@ impl<S> Shard<S> {
     }
 
     /// Drops the last state. Only valid once the search is over.
-    pub fn forget_last(&mut self) {
+    pub(crate) fn forget_last(&mut self) {
         self.len -= 1;
     }
 
@@ -138,7 +138,7 @@ impl<S> Shard<S> {
         (parent.checked_sub(1), action)
     }
 
-    pub fn parent_log(&self) -> &ParentLog {
+    pub(crate) fn parent_log(&self) -> &ParentLog {
         &self.parent_log
     }
 

@@ -74,7 +74,7 @@ impl Expansion<'_> {
     }
 
     /// The ID of the budget after an action; none if the budget does not allow it.
-    pub fn budget_after(&self, act: Act) -> Option<u32> {
+    pub(crate) fn budget_after(&self, act: Act) -> Option<u32> {
         let space = self.state_space;
         let (allowed, key) = match act {
             Act::Happens(_) | Act::Wake(_) | Act::Heal(_) => return Some(self.row.budget),

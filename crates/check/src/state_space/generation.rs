@@ -40,7 +40,7 @@ impl Generation {
         Arc::new(Generation { parts: Interner::default(), settings, copied: 0.into(), bytes: 0.into() })
     }
 
-    pub fn can_end(&self) -> bool {
+    pub(crate) fn can_end(&self) -> bool {
         self.settings.is_sharing && self.parts.len() > GROWTH_MIN * self.copied.load(Ordering::Relaxed)
     }
 

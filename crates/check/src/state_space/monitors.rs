@@ -75,7 +75,7 @@ impl Watched {
         &self.encoding[..self.encoding.len() - BOOKKEEPING_BYTES]
     }
 
-    pub fn renamed_hash(&self, renaming: &Renaming) -> u64 {
+    pub(crate) fn renamed_hash(&self, renaming: &Renaming) -> u64 {
         hashed(&renaming.during(|| encoded(|hasher| identify(self.index, &*self.monitor, &self.status, hasher))))
     }
 }

@@ -88,12 +88,12 @@ impl<'a> Fence<'a> {
     }
 
     /// The arguments of a MyST directive for code.
-    pub fn code_arguments(&self) -> Option<&'a str> {
+    pub(crate) fn code_arguments(&self) -> Option<&'a str> {
         self.directive().filter(|(name, _)| CODE_DIRECTIVES.contains(name)).map(|(_, arguments)| arguments)
     }
 
     /// Whether it opens an admonition, a tab or the like, whose content is rendered.
-    pub fn holds_markdown(&self) -> bool {
+    pub(crate) fn holds_markdown(&self) -> bool {
         let first = self.info.split_whitespace().next().unwrap_or_default();
         match self.directive() {
             Some((name, _)) => !CODE_DIRECTIVES.contains(&name) && !mark::is_language(name),
@@ -119,7 +119,7 @@ impl<'a> Fence<'a> {
     }
 
     /// A line of its block without the fence's quote markers and indentation, and whether it had all of them.
-    pub fn unindented<'b>(&self, whole: &'b str) -> (Cow<'b, str>, bool) {
+    pub(crate) fn unindented<'b>(&self, whole: &'b str) -> (Cow<'b, str>, bool) {
         let mut line = whole;
         for _ in 0..self.quotes {
             let Some(rest) = line.trim_start().strip_prefix('>') else {

@@ -93,13 +93,13 @@ impl Design {
         Design::new(&source, query, Origin { file: Some(file.to_owned()), fence: 0 })
     }
 
-    pub fn with_option(mut self, key: &str, value: &str) -> Result<Design, Failure> {
+    pub(crate) fn with_option(mut self, key: &str, value: &str) -> Result<Design, Failure> {
         self.link.options.set(key, value).map_err(|error| Failure::Input(error.to_string()))?;
         Ok(self)
     }
 
     /// Replaces the link's choice of properties, unless there are none.
-    pub fn with_properties(mut self, properties: &[&str]) -> Design {
+    pub(crate) fn with_properties(mut self, properties: &[&str]) -> Design {
         if !properties.is_empty() {
             self.link.options.properties = properties.iter().map(|id| (*id).to_owned()).collect();
         }

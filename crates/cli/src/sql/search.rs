@@ -173,7 +173,7 @@ impl Searched {
             .map(|step| text::narration(&self.answer, step))
     }
 
-    pub fn to_json(&self) -> Value {
+    pub(crate) fn to_json(&self) -> Value {
         json::explored(self)
     }
 

@@ -120,7 +120,7 @@ fn outcome(Searched { answer, verdicts, .. }: &Searched) -> Outcome {
         return Outcome::Violated(ExplainedCounterexample { violation: run.why.clone(), faults: Vec::new(), run });
     }
     match answer.headline().and_then(|finding| verdicts.row(&finding.property)) {
-        Some(row) if row.verdict == Verdict::Verified => Outcome::Verified(row.detail.clone()),
+        Some(row) if row.verdict == Verdict::Verified => Outcome::verified(row),
         Some(row) if row.verdict == Verdict::NotChecked => Outcome::NotChecked(row.detail.clone()),
         // Each state ends a different partial run.
         _ if verdicts.is_complete() => Outcome::Complete { runs: answer.states },

@@ -31,7 +31,7 @@ impl Provider {
     }
 
     /// The mean response time in microseconds; zero without samples.
-    pub fn average(&self) -> Span {
+    pub(crate) fn average(&self) -> Span {
         Span::micros(self.elapsed.as_micros().checked_div(u64::from(self.answered)).unwrap_or(0))
     }
 }

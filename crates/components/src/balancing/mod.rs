@@ -16,7 +16,7 @@ pub mod algorithms;
 pub mod fleet;
 mod names;
 pub mod ring;
-pub mod rounding;
+pub(crate) mod rounding;
 #[cfg(test)]
 mod tests;
 pub mod warm_up;

@@ -4,7 +4,8 @@ use super::rounding::Float;
 use faultline_sim::time::Span;
 
 /// The default warm-up period (Dubbo: `warmup`, 10 minutes).
-pub const WARM_UP: Span = Span::seconds(600);
+#[cfg(test)]
+pub(crate) const WARM_UP: Span = Span::seconds(600);
 
 /// A provider's weight at this uptime: a linear ramp from 1 to its full weight.
 ///

@@ -40,7 +40,7 @@ pub trait Body: About + Clone + Debug + PartialEq + Eq + Serialize + Send + Sync
 pub type Topic = u8;
 
 /// RocketMQ's delay levels, from 1 (`messageDelayLevel`).
-pub static DELAY_LEVELS: [Span; 18] = [
+pub(crate) static DELAY_LEVELS: [Span; 18] = [
     Span::seconds(1),
     Span::seconds(5),
     Span::seconds(10),

@@ -148,7 +148,7 @@ impl Run<'_> {
     }
 
     /// Takes this many keys from a table's counter.
-    pub fn reserve_keys(&mut self, table: usize, count: i64) -> Progress<Arc<Outcome>> {
+    pub(crate) fn reserve_keys(&mut self, table: usize, count: i64) -> Progress<Arc<Outcome>> {
         self.journaled(&|run| {
             let counter = &mut run.execution.counters[table].key;
             let first = std::mem::replace(counter, counter.saturating_add(count));

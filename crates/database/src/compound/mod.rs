@@ -182,7 +182,7 @@ impl Source {
 
 impl Block {
     /// The sources, the outer loop first.
-    pub fn ordered_sources(&self) -> Vec<&Source> {
+    pub(crate) fn ordered_sources(&self) -> Vec<&Source> {
         let mut sources = Vec::from_iter(&self.sources);
         if self.join_order.is_reversed {
             sources.reverse();
@@ -273,7 +273,7 @@ impl Expression {
         Expression::Column(Column::Slot(slot))
     }
 
-    pub fn reads_slots(&self, slots: &Range<usize>) -> bool {
+    pub(crate) fn reads_slots(&self, slots: &Range<usize>) -> bool {
         self.contains(&|part| matches!(part, Expression::Column(Column::Slot(slot)) if slots.contains(slot)))
     }
 

@@ -13,7 +13,7 @@ use crate::storage::Progress;
 use crate::value::Row;
 
 impl Scanner<'_> {
-    pub fn lock_and_read(&mut self, locking: Locking, offset: usize, entry: &Entry) -> Progress<Visit> {
+    pub(crate) fn lock_and_read(&mut self, locking: Locking, offset: usize, entry: &Entry) -> Progress<Visit> {
         let query = self.task.query;
         let is_beyond = self.pass.range.locate(entry).is_ne();
         let stops_early = self.pass.has_stop_key() && self.locks_gaps();
@@ -62,7 +62,7 @@ impl Scanner<'_> {
         Ok(Visit { row: is_match.then_some(row), ends_pass: is_last || is_beyond || self.pass.ends_after(is_match) })
     }
 
-    pub fn lock_gap(&mut self, mode: Mode, offset: usize) -> Progress<()> {
+    pub(crate) fn lock_gap(&mut self, mode: Mode, offset: usize) -> Progress<()> {
         if self.locks_gaps() {
             let position = self.engine.position(self.task.query.table, self.pass.index, offset);
             self.engine.acquire(self.task, mode, LockKind::Gap, &position)?;

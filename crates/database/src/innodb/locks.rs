@@ -114,7 +114,7 @@ impl Locks {
         }
     }
 
-    pub fn lock_table(&mut self, session: Session, table: usize, mode: Mode) {
+    pub(crate) fn lock_table(&mut self, session: Session, table: usize, mode: Mode) {
         if !self.tables.iter().any(|(own, held)| *own == session && held.0 == table && held.1 >= mode) {
             let lock = (session, (table, mode));
             self.tables.insert(self.tables.partition_point(|other| *other < lock), lock);
@@ -191,7 +191,7 @@ impl Locks {
         self.grant_waiters(request.session, Some(position));
     }
 
-    pub fn release_all(&mut self, session: Session) {
+    pub(crate) fn release_all(&mut self, session: Session) {
         self.structures.retain(|structure| structure.request.session != session);
         self.tables.retain(|(own, _)| *own != session);
         self.take_woken(session);
@@ -235,7 +235,7 @@ impl Locks {
     }
 
     /// A new record splits the gap before `next`, and both halves keep its locks.
-    pub fn split_gap(&mut self, new: &Position, next: &Position) {
+    pub(crate) fn split_gap(&mut self, new: &Position, next: &Position) {
         let is_on_gap = |request: &Request| matches!(request.kind, LockKind::Gap | LockKind::NextKey);
         for request in self.granted(next).filter(is_on_gap).collect::<Vec<_>>() {
             self.add(request.of_kind(LockKind::Gap), new);
@@ -243,7 +243,7 @@ impl Locks {
     }
 
     /// A record is removed. Its locks, granted or not, become gap locks on `next`, and its waiters try again.
-    pub fn merge_gaps(&mut self, removed: &Position, next: &Position, inherits: &dyn Fn(Session) -> bool) {
+    pub(crate) fn merge_gaps(&mut self, removed: &Position, next: &Position, inherits: &dyn Fn(Session) -> bool) {
         let is_inherited = |request: &Request| request.kind != LockKind::InsertIntention && inherits(request.session);
         for request in self.granted(removed).chain(self.waiting(removed)).filter(is_inherited).collect::<Vec<_>>() {
             self.add(request.of_kind(LockKind::Gap), next);
@@ -262,7 +262,7 @@ impl Locks {
         &self.woken
     }
 
-    pub fn take_woken(&mut self, session: Session) {
+    pub(crate) fn take_woken(&mut self, session: Session) {
         self.woken.retain(|own| *own != session);
     }
 
@@ -281,11 +281,11 @@ impl Locks {
         granted + self.on_tables(session).count() + self.waiting_since(session).iter().len()
     }
 
-    pub fn on_tables(&self, session: Session) -> impl Iterator<Item = (usize, Mode)> {
+    pub(crate) fn on_tables(&self, session: Session) -> impl Iterator<Item = (usize, Mode)> {
         self.tables.iter().filter(move |(own, _)| *own == session).map(|(_, lock)| *lock)
     }
 
-    pub fn waits_to_insert(&self, session: Session) -> bool {
+    pub(crate) fn waits_to_insert(&self, session: Session) -> bool {
         self.waiters.iter().any(|it| (it.request.session, it.request.kind) == (session, LockKind::InsertIntention))
     }
 

@@ -88,12 +88,12 @@ impl<'p> Pass<'p> {
     }
 
     /// Whether it reads no other row after one in its range.
-    pub fn ends_after(&self, is_match: bool) -> bool {
+    pub(crate) fn ends_after(&self, is_match: bool) -> bool {
         self.range.is_unique || self.method == Method::Constant || (self.method == Method::Extremum && is_match)
     }
 
     /// Whether InnoDB knows where a range of the primary key ends.
-    pub fn has_stop_key(&self) -> bool {
+    pub(crate) fn has_stop_key(&self) -> bool {
         self.index == PRIMARY && !self.is_descending && self.method != Method::Extremum
     }
 

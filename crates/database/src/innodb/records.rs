@@ -54,7 +54,7 @@ impl Record {
         self.row(|stamp| stamp.session().is_none())
     }
 
-    pub fn implicit_lock(&self) -> Option<Request> {
+    pub(crate) fn implicit_lock(&self) -> Option<Request> {
         self.writer.map(|session| Request { session, mode: Mode::Exclusive, kind: LockKind::Record })
     }
 }

@@ -41,7 +41,7 @@ impl Write {
         (!is_unchanged).then_some(Write { table, old, new, cause: None, index: PRIMARY, phase: Phase::DeleteMark })
     }
 
-    pub fn caused_by(self, foreign_key: usize) -> Write {
+    pub(crate) fn caused_by(self, foreign_key: usize) -> Write {
         Write { cause: Some(foreign_key), ..self }
     }
 

@@ -31,7 +31,7 @@ enum Mark<'a> {
 }
 
 impl Bound {
-    pub const NOT_NULL: Bound = Bound { value: Datum::Null, is_inclusive: false, next: None };
+    pub(crate) const NOT_NULL: Bound = Bound { value: Datum::Null, is_inclusive: false, next: None };
 
     pub fn new(value: Datum, is_inclusive: bool) -> Bound {
         Bound { value, is_inclusive, next: None }
@@ -71,7 +71,7 @@ impl Range {
     }
 
     /// Whether its lower end is inclusive, and has every value of this entry.
-    pub fn starts_at(&self, entry: &[Datum]) -> bool {
+    pub(crate) fn starts_at(&self, entry: &[Datum]) -> bool {
         self.start().eq(entry.iter().map(Mark::Value).chain([Mark::Before]))
     }
 

@@ -42,7 +42,7 @@ impl Tuple {
     }
 
     /// Whether it is the committed version in this snapshot.
-    pub fn is_committed_by(&self, snapshot: u32) -> bool {
+    pub(crate) fn is_committed_by(&self, snapshot: u32) -> bool {
         let sees = |stamp: Option<Stamp>| stamp.is_some_and(|stamp| stamp.is_committed_by(snapshot));
         sees(self.xmin) && !sees(self.xmax)
     }
@@ -51,17 +51,17 @@ impl Tuple {
         self.indexed > index
     }
 
-    pub fn is_created_by(&self, session: Session) -> bool {
+    pub(crate) fn is_created_by(&self, session: Session) -> bool {
         self.xmin.is_some_and(|stamp| stamp.is_of(session))
     }
 
     /// Whether a committed write rules out a lock in this mode.
-    pub fn is_superseded_for(&self, mode: Mode) -> bool {
+    pub(crate) fn is_superseded_for(&self, mode: Mode) -> bool {
         matches!(self.xmax, Some(Stamp::Committed(_))) && self.write_mode().conflicts_with(mode)
     }
 
     /// Another open transaction that has created, updated or deleted it.
-    pub fn other_writer(&self, session: Session) -> Option<Session> {
+    pub(crate) fn other_writer(&self, session: Session) -> Option<Session> {
         [self.xmin, self.xmax].into_iter().flatten().filter_map(Stamp::session).find(|writer| *writer != session)
     }
 
@@ -73,7 +73,7 @@ impl Tuple {
     }
 
     /// The strongest lock that a session has on it.
-    pub fn mode_of(&self, session: Session) -> Option<Mode> {
+    pub(crate) fn mode_of(&self, session: Session) -> Option<Mode> {
         self.holders().filter(|(holder, _)| *holder == session).map(|(_, mode)| mode).max()
     }
 
@@ -175,7 +175,7 @@ impl Heap {
     }
 
     /// Removes the tuples that no snapshot sees, unless these positions refer to them, and updates the positions.
-    pub fn vacuum(&mut self, horizon: u32, references: Vec<&mut usize>) {
+    pub(crate) fn vacuum(&mut self, horizon: u32, references: Vec<&mut usize>) {
         let is_live = |tuple: &Tuple| tuple.xmin.is_some() && !tuple.xmax.is_some_and(|it| it.is_committed_by(horizon));
         let mut is_kept: Vec<bool> = self.tuples.iter().map(is_live).collect();
         for position in references.iter() {

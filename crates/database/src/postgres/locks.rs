@@ -46,7 +46,7 @@ encode_fields!(Waiter { session, tuple, mode, on });
 
 impl Locks {
     /// Takes the tuple lock, unless the session has it.
-    pub fn lock_tuple(&mut self, session: Session, tuple: usize, mode: Mode) -> Progress<()> {
+    pub(crate) fn lock_tuple(&mut self, session: Session, tuple: usize, mode: Mode) -> Progress<()> {
         if !self.has_tuple_lock(session) {
             self.tuple_locks.push(TupleLock { session, tuple, mode, is_granted: false });
         }
@@ -58,7 +58,7 @@ impl Locks {
         Ok(())
     }
 
-    pub fn has_tuple_lock(&self, session: Session) -> bool {
+    pub(crate) fn has_tuple_lock(&self, session: Session) -> bool {
         self.tuple_locks.iter().any(|lock| lock.session == session)
     }
 
@@ -84,7 +84,7 @@ impl Locks {
         self.waiters.iter().map(|waiter| waiter.session).filter(|session| self.blockers(*session).is_empty()).collect()
     }
 
-    pub fn end_wait(&mut self, session: Session) {
+    pub(crate) fn end_wait(&mut self, session: Session) {
         self.waiters.retain(|waiter| waiter.session != session);
     }
 

@@ -52,7 +52,7 @@ impl Cursor {
         Cursor { scan, ..Cursor::default() }
     }
 
-    pub fn is_inserting(&self) -> bool {
+    pub(crate) fn is_inserting(&self) -> bool {
         !self.proposed.is_empty()
     }
 

@@ -223,7 +223,7 @@ impl Dependencies {
     }
 
     /// Removes the committed transactions that no open one overlaps.
-    pub fn forget_finished(&mut self) {
+    pub(crate) fn forget_finished(&mut self) {
         let oldest = self.transactions.iter().filter(|it| it.commit().is_none()).map(|open| open.xmin).min();
         while let Some(finished) = self.transactions.iter().position(|it| !oldest.is_some_and(|xmin| it.overlaps(xmin)))
         {
@@ -235,7 +235,7 @@ impl Dependencies {
         self.transactions.iter().map(|transaction| transaction.snapshot)
     }
 
-    pub fn rebase(&mut self, horizon: u32) {
+    pub(crate) fn rebase(&mut self, horizon: u32) {
         for transaction in &mut self.transactions {
             transaction.snapshot -= horizon;
             transaction.missed_commit = transaction.missed_commit.map(|commit| commit.saturating_sub(horizon));
@@ -243,7 +243,7 @@ impl Dependencies {
         }
     }
 
-    pub fn xids(&mut self) -> impl Iterator<Item = &mut u32> {
+    pub(crate) fn xids(&mut self) -> impl Iterator<Item = &mut u32> {
         self.transactions.iter_mut().flat_map(|it| it.finished_before.iter_mut().chain([&mut it.xmin]))
     }
 

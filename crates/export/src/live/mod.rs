@@ -50,7 +50,7 @@ impl<'a> Live<'a> {
         self.figure(width).still(at.event(trace), position_ms)
     }
 
-    pub fn animated(&self) -> Result<String, Text> {
+    pub(crate) fn animated(&self) -> Result<String, Text> {
         let positions_ms = self.positions_ms()?;
         let still_ms = self.still_ms();
         let still_frame = positions_ms.partition_point(|it| *it < still_ms).min(positions_ms.len() - 1);

@@ -36,7 +36,7 @@ pub(crate) struct FinalState {
 }
 
 impl<'a> Edit<'a> {
-    pub fn impact(&self) -> Impact {
+    pub(crate) fn impact(&self) -> Impact {
         if self.new_problems().next().is_some() {
             let has_gain = self.is_tested() && self.gains().next().is_some();
             return if has_gain { Impact::TradeOff } else { Impact::Worse };

@@ -18,7 +18,7 @@ const RUN: &str = "@\t";
 /// Of that line. It does not count towards the limits, so that any figure can be bound to its run.
 const RUN_BYTES: usize = 20;
 
-pub const EDITS_MAX: usize = 200;
+pub(crate) const EDITS_MAX: usize = 200;
 /// In characters.
 pub const TEXT_MAX: usize = 300;
 pub const NODE_NAME_MAX: usize = 40;

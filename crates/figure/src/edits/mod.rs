@@ -30,10 +30,10 @@ use std::sync::Arc;
 pub const BESIDE: &str = "beside: ";
 
 /// The name of the verdict's row. A caption is written about it, as a note is about its own row.
-pub const VERDICT: &str = "verdict";
+pub(crate) const VERDICT: &str = "verdict";
 
 /// A hash of which properties hold. It is stored in links, so it must not change.
-pub fn verdicts_digest(run: &ShownRun) -> u16 {
+pub(crate) fn verdicts_digest(run: &ShownRun) -> u16 {
     let letters = run.verdicts.iter().flat_map(|result| result.verdict.word().bytes());
     letters.fold(0, |hash: u16, letter| hash.wrapping_mul(31).wrapping_add(letter.into()))
 }
@@ -43,7 +43,7 @@ pub fn title_in(figure: &Figure) -> Option<&Text> {
     edits.find_map(|edit| if let Annotation::Title(title) = edit { Some(title) } else { None })
 }
 
-pub fn caption_in(figure: &Figure) -> Option<&Text> {
+pub(crate) fn caption_in(figure: &Figure) -> Option<&Text> {
     let mut edits = figure.annotations().iter().rev();
     edits.find_map(|edit| if let Annotation::Caption(caption) = edit { Some(caption) } else { None })
 }
@@ -84,7 +84,7 @@ impl ShownRun {
     }
 
     /// Those that it shows in a pair.
-    pub fn figure_edits_beside(&self, other: Option<&ShownRun>) -> Option<Figure> {
+    pub(crate) fn figure_edits_beside(&self, other: Option<&ShownRun>) -> Option<Figure> {
         Some(self.stored_edits()?.shown(Runs { own: self, other }))
     }
 

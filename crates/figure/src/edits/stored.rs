@@ -70,7 +70,7 @@ impl StoredEdits {
     }
 
     /// The claims that it does not show, because they were written for another run.
-    pub fn withheld(&self, runs: Runs) -> Vec<Annotation> {
+    pub(crate) fn withheld(&self, runs: Runs) -> Vec<Annotation> {
         let shown = self.shown(runs);
         let mut withheld = Vec::new();
         for (Claim { edit, .. }, placed) in self.claims.iter().zip(self.placed(runs)) {

@@ -192,14 +192,14 @@ impl Source<'_> {
 
     /// The author's red row. It may come long before the failure, and would give away a guess that a host page asks for
     /// before it narrates the failure.
-    pub fn named_culprit(self) -> Option<Item> {
+    pub(crate) fn named_culprit(self) -> Option<Item> {
         let failure = self.violation().unwrap_or(self.decisive);
         let is_before_failure = self.narrated.iter().max().is_some_and(|latest| *latest < failure);
         if is_before_failure { None } else { self.annotations.culprit }
     }
 
     /// Either end of a message stands for the whole. A host page may narrate anything, so it gets every row.
-    pub fn omits(self, item: Item) -> bool {
+    pub(crate) fn omits(self, item: Item) -> bool {
         self.narrated.is_empty() && self.annotations.omitted.iter().any(|own| own.whole() == item.whole())
     }
 
@@ -209,7 +209,7 @@ impl Source<'_> {
     }
 
     /// Anything but a harmful fault, or a message that a fault hits.
-    pub fn is_omissible(self, item: Item) -> bool {
+    pub(crate) fn is_omissible(self, item: Item) -> bool {
         match item {
             Item::Send(message) | Item::End(message, _) => {
                 self.run.scenario.faults.iter().all(|fault| fault.message() != Some(self.message(message).name))
@@ -220,7 +220,7 @@ impl Source<'_> {
     }
 
     /// What shows an event, or the one whose fsync it completes.
-    pub fn item_at(self, event: EventIndex) -> Item {
+    pub(crate) fn item_at(self, event: EventIndex) -> Item {
         self.item_of(self.trigger_at_node(event))
     }
 
@@ -232,7 +232,7 @@ impl Source<'_> {
     }
 
     /// Sends and expiries have rows, although they are no events.
-    pub fn item_named(self, name: &str) -> Option<Item> {
+    pub(crate) fn item_named(self, name: &str) -> Option<Item> {
         let (stem, skipped) = numbered(name)?;
         match stem.split(' ').collect::<Vec<_>>()[..] {
             [from, "sends", kind, "to", to] => {

@@ -41,7 +41,7 @@ pub enum Reason {
 }
 
 impl Unapplied {
-    pub fn of_other_run(edit: Annotation) -> Unapplied {
+    pub(crate) fn of_other_run(edit: Annotation) -> Unapplied {
         Unapplied { edit, reason: Reason::OtherRun }
     }
 
@@ -387,7 +387,7 @@ fn fold_after(above: Option<&Row>, below: &Row, columns: usize) -> Row {
 
 impl Source<'_> {
     /// A message's label keeps its fate, such as "(dropped)". A fault has only its label.
-    pub fn can_relabel(self, item: Item) -> bool {
+    pub(crate) fn can_relabel(self, item: Item) -> bool {
         !matches!(item, Item::Local(event) if self.is_fault(event))
     }
 
@@ -396,7 +396,7 @@ impl Source<'_> {
         self.can_relabel(item) && (self.is_omissible(item) || matches!(item, Item::Expiry(_)))
     }
 
-    pub fn can_hide_row(self, row: &Row) -> bool {
+    pub(crate) fn can_hide_row(self, row: &Row) -> bool {
         !row.items.is_empty() && row.items.iter().all(|item| self.can_hide(*item))
     }
 }

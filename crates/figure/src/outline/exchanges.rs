@@ -60,7 +60,7 @@ impl<'a> Source<'a> {
     }
 
     /// The messages that these events send.
-    pub fn sent_in(self, events: Range<EventIndex>) -> Range<MessageIndex> {
+    pub(crate) fn sent_in(self, events: Range<EventIndex>) -> Range<MessageIndex> {
         let trace = &self.run.trace;
         let before = |event: EventIndex| {
             let step = trace.events.get(event as usize).copied().unwrap_or(u32::MAX);
@@ -99,7 +99,7 @@ impl<'a> Source<'a> {
     }
 
     /// The message that an event handles, or else the first that it sends.
-    pub fn message_at(self, event: EventIndex) -> Option<MessageIndex> {
+    pub(crate) fn message_at(self, event: EventIndex) -> Option<MessageIndex> {
         self.handled(event).or_else(|| self.sent_in(event..event + 1).next())
     }
 
@@ -108,7 +108,7 @@ impl<'a> Source<'a> {
     }
 
     /// The event itself, or for an fsync the event that began to write.
-    pub fn trigger_at_node(self, mut event: EventIndex) -> EventIndex {
+    pub(crate) fn trigger_at_node(self, mut event: EventIndex) -> EventIndex {
         while let StepKind::Durable(_) = self.kind(event)
             && let Some(write) = trigger(self.run, event)
         {
@@ -123,7 +123,7 @@ impl<'a> Source<'a> {
         later.find(|it| matches!(self.kind(*it), StepKind::Durable(_)) && self.trigger_at_node(*it) == event)
     }
 
-    pub fn is_own_program(self) -> bool {
+    pub(crate) fn is_own_program(self) -> bool {
         self.run.scenario.own_source().is_some()
     }
 
@@ -176,7 +176,7 @@ impl<'a> Source<'a> {
     }
 
     /// The request that a program's message responds to.
-    pub fn request_of(self, response: MessageIndex) -> Option<MessageIndex> {
+    pub(crate) fn request_of(self, response: MessageIndex) -> Option<MessageIndex> {
         (0..response).rfind(|it| self.message(*it).payload.tone() == Tone::Request && self.is_of_call(response, *it))
     }
 
@@ -186,7 +186,7 @@ impl<'a> Source<'a> {
     }
 
     /// Whether a message is this request, or its response.
-    pub fn is_of_call(self, message: MessageIndex, request: MessageIndex) -> bool {
+    pub(crate) fn is_of_call(self, message: MessageIndex, request: MessageIndex) -> bool {
         let [own, other] = [message, request].map(|index| self.message(index));
         let is_response =
             own.payload.tone() != Tone::Request && (own.name.from, own.name.to) == (other.name.to, other.name.from);
@@ -240,7 +240,7 @@ impl Traffic {
         self.requests[message as usize].is_some()
     }
 
-    pub fn wave(&self, message: MessageIndex) -> &Wave {
+    pub(crate) fn wave(&self, message: MessageIndex) -> &Wave {
         &self.waves[self.wave_of[message as usize]]
     }
 

@@ -94,7 +94,7 @@ impl Source<'_> {
     }
 
     /// When a database resumes a request's statement, if it preempts that on arrival.
-    pub fn preempted_until(self, request: MessageIndex) -> Option<Instant> {
+    pub(crate) fn preempted_until(self, request: MessageIndex) -> Option<Instant> {
         let name = self.message(request).name;
         for fault in &self.run.scenario.faults {
             let Fault::CustomFault { node, key: PREEMPT, arguments, .. } = fault else { continue };

@@ -105,18 +105,18 @@ impl<'a> Source<'a> {
     }
 
     /// A hash of all that an item's row shows.
-    pub fn digest_of(self, item: Item) -> u16 {
+    pub(crate) fn digest_of(self, item: Item) -> u16 {
         self.identities().get(item).map_or(0, |identity| (identity.content >> 16) as u16)
     }
 
     /// Whether nothing in another run goes like this item.
-    pub fn is_unknown_to(self, item: Item, other: Source) -> bool {
+    pub(crate) fn is_unknown_to(self, item: Item, other: Source) -> bool {
         let own = self.identities().get(item);
         own.is_some_and(|own| other.identities().0.iter().all(|(_, identity)| identity.content != own.content))
     }
 
     /// Whether this item goes as none does in another run, or does so once more than there.
-    pub fn is_surplus_to(self, item: Item, other: Source) -> bool {
+    pub(crate) fn is_surplus_to(self, item: Item, other: Source) -> bool {
         let [ours, theirs] = [self.identities(), other.identities()];
         let Some(position) = ours.position(item) else { return true };
         let Some(own) = ours.get(item) else { return true };
@@ -132,7 +132,7 @@ impl<'a> Source<'a> {
     }
 
     /// How many of its first events another run has too, at the same times and with the same messages and states.
-    pub fn common_events(self, other: Source) -> EventIndex {
+    pub(crate) fn common_events(self, other: Source) -> EventIndex {
         let mut common = 0;
         for (event, twin) in self.events_after_startup().zip(other.events_after_startup()) {
             if self.at(event) != other.at(twin) || self.hash_with_messages(event) != other.hash_with_messages(twin) {

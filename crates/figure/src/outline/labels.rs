@@ -18,7 +18,7 @@ const FOLD_KINDS_MAX: usize = 2;
 
 impl Source<'_> {
     /// A fault or a local event in a few words, or else its narration.
-    pub fn local_label(self, event: EventIndex) -> Text {
+    pub(crate) fn local_label(self, event: EventIndex) -> Text {
         self.written_label(Item::Local(event))
             .or_else(|| self.term_of(event))
             .or_else(|| self.startup_or_timer_label(event))
@@ -40,12 +40,12 @@ impl Source<'_> {
         })
     }
 
-    pub fn expiry_label(self, index: usize) -> Text {
+    pub(crate) fn expiry_label(self, index: usize) -> Text {
         self.written_label(Item::Expiry(index)).unwrap_or_else(|| self.worded_story().expiries[index].label.clone())
     }
 
     /// The standard name of a fault or a local event, if it has one. It does not name the node.
-    pub fn term_of(self, event: EventIndex) -> Option<Text> {
+    pub(crate) fn term_of(self, event: EventIndex) -> Option<Text> {
         let run = self.run;
         let fault = |index| run.scenario.faults.get(usize::from(index));
         Some(match self.kind(event) {
@@ -74,7 +74,7 @@ impl Source<'_> {
     }
 
     /// "4 × create → created lock-1 … lock-4", "commit (lost: partition)".
-    pub fn arrow_label(self, traffic: &Traffic, arrow: &Arrow) -> Text {
+    pub(crate) fn arrow_label(self, traffic: &Traffic, arrow: &Arrow) -> Text {
         let label = self.request_label(traffic, arrow);
         if arrow.responses.is_empty() {
             return label;
@@ -92,12 +92,12 @@ impl Source<'_> {
     }
 
     /// Whether it is a broadcast to which not every receiver gives the same response.
-    pub fn is_divided(self, arrow: &Arrow) -> bool {
+    pub(crate) fn is_divided(self, arrow: &Arrow) -> bool {
         let is_partial = (1..arrow.messages.len()).contains(&arrow.responses.len());
         self.has_one_sender(&arrow.messages) && (is_partial || self.response_kinds(arrow).len() > 1)
     }
 
-    pub fn response_kinds(self, arrow: &Arrow) -> Vec<Vec<MessageIndex>> {
+    pub(crate) fn response_kinds(self, arrow: &Arrow) -> Vec<Vec<MessageIndex>> {
         let is_exact = self.is_own_program() || (self.has_one_sender(&arrow.messages) && arrow.to.len() > 1);
         by_kind(&arrow.responses, &|message| match &self.label(message).long.en {
             words if is_exact => hash(0, &mut words.bytes()),
@@ -286,7 +286,7 @@ impl Source<'_> {
     }
 
     /// Whether a message is late only because its receiver is paused.
-    pub fn awaits_resume(self, index: MessageIndex) -> bool {
+    pub(crate) fn awaits_resume(self, index: MessageIndex) -> bool {
         let message = self.message(index);
         let end = self.ends(index).next().map(|end| self.at(end));
         let mut own = self.run.trace.stretches.iter().filter(|stretch| stretch.node == message.name.to);
@@ -309,7 +309,7 @@ impl Source<'_> {
     }
 
     /// "Over 30 s: 12 × SET NX → nil", "30 s later".
-    pub fn fold_label(self, traffic: &Traffic, gap: &Gap) -> Text {
+    pub(crate) fn fold_label(self, traffic: &Traffic, gap: &Gap) -> Text {
         let requests: Vec<MessageIndex> = gap.hidden.iter().copied().filter(|it| !traffic.is_response(*it)).collect();
         if self.has_own_labels()
             && let Some(label) = self.repeated_call(&requests, gap.lasts)

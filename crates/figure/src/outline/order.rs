@@ -521,7 +521,7 @@ impl<'a> Source<'a> {
         if is_prompt { handler } else { sent }
     }
 
-    pub fn start_of(self, part: &Part) -> Instant {
+    pub(crate) fn start_of(self, part: &Part) -> Instant {
         match part.items[0] {
             Item::Expiry(index) => self.story.expiries[index].at,
             Item::Send(message) if self.is_own_program() => self.at(self.sent(message)),
@@ -531,7 +531,7 @@ impl<'a> Source<'a> {
 
     /// Whether a program is paused just as a message arrives, and assigns nothing when it reads it. That is no different from a
     /// pause just after the message.
-    pub fn is_buffered(self, index: MessageIndex) -> bool {
+    pub(crate) fn is_buffered(self, index: MessageIndex) -> bool {
         if !self.is_own_program() || !self.awaits_resume(index) {
             return false;
         }

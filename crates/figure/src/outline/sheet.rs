@@ -59,7 +59,7 @@ pub fn alone(run: &ShownRun) -> (Sheet, Vec<Unapplied>) {
 }
 
 /// Whether an edit names a row of the other run of a pair.
-pub fn is_about_other_run(edit: &Annotation) -> bool {
+pub(crate) fn is_about_other_run(edit: &Annotation) -> bool {
     of_other_run(edit).is_some()
 }
 

@@ -26,7 +26,7 @@ impl Summary {
     }
 
     /// The headline property with its reason, and nothing else.
-    pub fn of_failure(source: Source) -> Option<Summary> {
+    pub(crate) fn of_failure(source: Source) -> Option<Summary> {
         Some(Summary::of_headline(source)?.under_heading(source))
     }
 
@@ -115,14 +115,14 @@ impl Source<'_> {
     }
 
     /// The same, unless the property is about the final state.
-    pub fn invariant_violation(self) -> Option<EventIndex> {
+    pub(crate) fn invariant_violation(self) -> Option<EventIndex> {
         let violation = self.violation()?;
         if self.run.failed()?.property.kind == PropertyKind::Eventually { None } else { Some(violation) }
     }
 
     /// `None` if a pass would say nothing, because a fault never triggered, the run was cut short or the program has an
     /// input error.
-    pub fn ending_of(self, result: &PropertyVerdict) -> Option<Ending> {
+    pub(crate) fn ending_of(self, result: &PropertyVerdict) -> Option<Ending> {
         match result.verdict {
             Verdict::Violated { .. } => Some(Ending::Violated),
             Verdict::NotYet { .. } => Some(Ending::Unmet),
@@ -166,7 +166,7 @@ impl Source<'_> {
     }
 
     /// A sentence for each timer that a scheduling choice holds back at this event. Nothing else would show that.
-    pub fn overdue_timers(self, event: EventIndex) -> Vec<Text> {
+    pub(crate) fn overdue_timers(self, event: EventIndex) -> Vec<Text> {
         if !self.run.scenario.faults.iter().any(|fault| matches!(fault, Fault::First { .. })) {
             return Vec::new();
         }

@@ -37,17 +37,17 @@ impl<'a> Source<'a> {
     }
 
     /// The run to take a text from.
-    pub fn worded_run(self) -> &'a ShownRun {
+    pub(crate) fn worded_run(self) -> &'a ShownRun {
         self.named.map_or(self.run, |named| named.run)
     }
 
     /// The story to take a text from.
-    pub fn worded_story(self) -> &'a Story {
+    pub(crate) fn worded_story(self) -> &'a Story {
         self.named.map_or(self.story, |named| named.story)
     }
 
     /// A message's label, to be shown.
-    pub fn worded_label(self, index: MessageIndex) -> Cow<'a, MessageLabel> {
+    pub(crate) fn worded_label(self, index: MessageIndex) -> Cow<'a, MessageLabel> {
         match self.worded_story().arrows.get(index as usize) {
             Some(arrow) => Cow::Borrowed(&arrow.label),
             None => self.label(index),
@@ -60,7 +60,7 @@ impl<'a> Source<'a> {
     }
 
     /// The user's label for an item, or else the author's.
-    pub fn written_label(self, item: Item) -> Option<Text> {
+    pub(crate) fn written_label(self, item: Item) -> Option<Text> {
         if let Some(label) = self.annotations.user_labels.at(item) {
             return Some(label.clone());
         }

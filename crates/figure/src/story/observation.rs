@@ -101,12 +101,12 @@ impl Observation {
     }
 
     /// The most recent alert that is active at an event.
-    pub fn alert_at(&self, event: EventIndex) -> Option<Alert> {
+    pub(crate) fn alert_at(&self, event: EventIndex) -> Option<Alert> {
         self.alerts.iter().rev().find(|alert| (alert.from..=alert.to).contains(&event)).copied()
     }
 
     /// The last alert raised up to an event, preferring one that is still active.
-    pub fn last_alert(&self, until: EventIndex) -> Option<Alert> {
+    pub(crate) fn last_alert(&self, until: EventIndex) -> Option<Alert> {
         self.alert_at(until).or_else(|| self.alerts.iter().rev().find(|alert| alert.from <= until).copied())
     }
 

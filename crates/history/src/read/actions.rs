@@ -33,7 +33,7 @@ impl Shape {
     }
 
     /// An error if the data type has no such function.
-    pub fn supports(self, function: Function, name: &str) -> Result<(), Text> {
+    pub(crate) fn supports(self, function: Function, name: &str) -> Result<(), Text> {
         use Function::*;
         let (functions, names): (&[Function], _) = match self.specification {
             Specification::Register | Specification::KeyValue => {

@@ -57,13 +57,13 @@ impl Function {
     }
 
     /// Whether returning false says something about the object.
-    pub fn has_condition(self) -> bool {
+    pub(crate) fn has_condition(self) -> bool {
         use Function::*;
         matches!(self, CompareAndSet | WriteIfAbsent | Acquire | Release)
     }
 
     /// How many values it takes besides a key.
-    pub fn arity(self) -> usize {
+    pub(crate) fn arity(self) -> usize {
         use Function::*;
         match self {
             Read | Delete | Acquire | Release | Dequeue => 0,
@@ -361,7 +361,7 @@ fn operation<'a>(
 
 impl<'a> Event<'a> {
     /// As the response to this function, whose value is its result wherever that is recorded.
-    pub fn responding_to(mut self, function: Function) -> Event<'a> {
+    pub(crate) fn responding_to(mut self, function: Function) -> Event<'a> {
         // A status in the result's place leaves the value as the result.
         let is_status =
             |result: &Edn| result.name().is_some_and(|it| it.eq_ignore_ascii_case("ok")) && self.value != Edn::Nil;

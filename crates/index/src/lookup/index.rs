@@ -130,16 +130,16 @@ impl Index {
     }
 
     /// How many passages have a token.
-    pub fn frequency(&self, token: Token) -> usize {
+    pub(crate) fn frequency(&self, token: Token) -> usize {
         self.postings[token].len()
     }
 
-    pub fn is_stop(&self, token: Token) -> bool {
+    pub(crate) fn is_stop(&self, token: Token) -> bool {
         self.is_stop_token.get(token) == Some(&true)
     }
 
     /// The passages that have these tokens in a row.
-    pub fn containing(&self, phrase: &[Token]) -> Vec<usize> {
+    pub(crate) fn containing(&self, phrase: &[Token]) -> Vec<usize> {
         let Some(rarest) = phrase.iter().min_by_key(|token| self.frequency(**token)) else { return Vec::new() };
         let has_phrase = |passage: &usize| {
             phrase.len() == 1

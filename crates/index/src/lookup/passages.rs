@@ -9,7 +9,7 @@ use faultline_text::{Text, say};
 use std::rc::Rc;
 
 /// The weight of a text that applies to a scenario only because it applies to the whole protocol.
-pub const INHERITED: u32 = 1;
+pub(crate) const INHERITED: u32 = 1;
 
 /// A paragraph of a chapter.
 pub struct Paragraph {
@@ -150,7 +150,7 @@ pub fn is_sandbox(listed: &Listed) -> bool {
 }
 
 /// The thirty-second answer of a subject's chapter, if it has one.
-pub fn answer_of(subject: &Subject) -> Option<Text> {
+pub(crate) fn answer_of(subject: &Subject) -> Option<Text> {
     paragraphs_of(subject)
         .find(|paragraph| paragraph.kind == Kind::Answer)
         .map(|answer| Text::new(answer.en, answer.zh))

@@ -79,7 +79,7 @@ impl Query {
     }
 
     /// The terms that make up its weight. An unknown compound is represented by its parts.
-    pub fn countable(&self) -> Terms {
+    pub(crate) fn countable(&self) -> Terms {
         self.select(|term| !(term.is_compound && term.is_missing()))
     }
 

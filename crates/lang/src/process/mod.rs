@@ -343,7 +343,7 @@ impl Process {
     }
 
     /// The number of its next call.
-    pub fn next_call(&self) -> Call {
+    pub(crate) fn next_call(&self) -> Call {
         Call { caller: self.me, number: self.calls }
     }
 

@@ -200,7 +200,7 @@ impl Pool {
     }
 
     /// The transactions that end if this client disconnects.
-    pub fn sessions_of(&self, database: &Database, client: u8) -> impl Iterator<Item = Session> {
+    pub(crate) fn sessions_of(&self, database: &Database, client: u8) -> impl Iterator<Item = Session> {
         database.transactions().filter(move |it| database::client(*it) == client && !self.awaits_commit(*it))
     }
 

@@ -248,7 +248,7 @@ impl Turn<'_> {
     }
 
     /// Adds a background task of the program, which may start later.
-    pub fn spawn_background(&mut self, heap: &mut Heap, method: Symbol, arguments: Vec<Value>) -> Outcome<()> {
+    pub(crate) fn spawn_background(&mut self, heap: &mut Heap, method: Symbol, arguments: Vec<Value>) -> Outcome<()> {
         let sender = self.process.tasks[self.current].sender;
         let lateness = if heap.runs_own_task { heap.choose(ChoiceKind::TaskStart, 2) } else { 0 };
         self.spawn(heap, method, arguments, sender, None)?;
@@ -407,7 +407,7 @@ impl Turn<'_> {
     }
 
     /// Suspends the running task.
-    pub fn suspend(&mut self, wait: Wait, timer: Option<(TimerKind, u64)>) -> Outcome<Option<Value>> {
+    pub(crate) fn suspend(&mut self, wait: Wait, timer: Option<(TimerKind, u64)>) -> Outcome<Option<Value>> {
         if self.condition.is_some() && !matches!(wait, Wait::Condition) {
             fatal!(
                 "The condition of wait_until cannot wait or call another node. Poll in a loop with sleep(…).",
@@ -424,7 +424,7 @@ impl Turn<'_> {
         Ok(None)
     }
 
-    pub fn cancel_timer(&mut self) {
+    pub(crate) fn cancel_timer(&mut self) {
         if let Some(kind) = self.process.tasks[self.current].timer.take() {
             self.change_timer(kind, None);
         }

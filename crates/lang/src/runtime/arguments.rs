@@ -22,7 +22,7 @@ impl Arguments {
     }
 
     /// Placeholders, for checking a call before it runs.
-    pub fn shaped(site: &CallSite) -> Arguments {
+    pub(crate) fn shaped(site: &CallSite) -> Arguments {
         Arguments::pop(site, &mut vec![Value::None; site.positional + site.keywords.len()])
     }
 

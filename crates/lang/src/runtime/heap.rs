@@ -309,7 +309,7 @@ impl<'a> Heap<'a> {
     }
 }
 
-pub fn missing_unit(number: i64) -> Text {
+pub(crate) fn missing_unit(number: i64) -> Text {
     say!(
         "A duration needs a unit. Write seconds({number}) or ms({number}).",
         "时长需要单位。请写成 seconds({number}) 或 ms({number})。"

@@ -15,10 +15,10 @@ use std::cmp::Ordering;
 /// A private-use character. It starts a reused ID, and is followed by one letter for its node and one for its number.
 pub const ID_MARK: &str = "\u{10fffd}";
 /// How many IDs of one node can be in use at once.
-pub const IDS_MAX: u8 = 8;
+pub(crate) const IDS_MAX: u8 = 8;
 const FIRST_LETTER: u8 = b'a';
 
-pub fn reused_id(node: u8, number: u8) -> String {
+pub(crate) fn reused_id(node: u8, number: u8) -> String {
     format!("{ID_MARK}{}{}", char::from(FIRST_LETTER + node), char::from(FIRST_LETTER + number))
 }
 

@@ -60,7 +60,7 @@ impl Kind {
         }
     }
 
-    pub fn of_tag(tag: u8) -> Kind {
+    pub(crate) fn of_tag(tag: u8) -> Kind {
         match tag {
             tag::RECORD.. => Kind::Record { class: (tag - tag::RECORD) / 2, is_frozen: (tag - tag::RECORD) % 2 == 1 },
             tag::EXCEPTION.. => Kind::Exception(ExceptionKind::of_code(tag - tag::EXCEPTION)),

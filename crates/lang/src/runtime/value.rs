@@ -118,11 +118,11 @@ impl Value {
 }
 
 impl Kind {
-    pub fn is_mutable(self) -> bool {
+    pub(crate) fn is_mutable(self) -> bool {
         matches!(self, Kind::List | Kind::Set | Kind::Dict | Kind::Pipeline | Kind::Record { is_frozen: false, .. })
     }
 
-    pub fn is_sequence(self) -> bool {
+    pub(crate) fn is_sequence(self) -> bool {
         matches!(self, Kind::List | Kind::Tuple | Kind::Group)
     }
 

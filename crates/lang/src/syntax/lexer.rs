@@ -35,7 +35,7 @@ pub struct Token {
     pub at: Location,
 }
 
-pub fn no_floats(at: Location) -> Box<Error> {
+pub(crate) fn no_floats(at: Location) -> Box<Error> {
     let message = Text::new(
         "Floats are not supported. Use a smaller unit, such as ms(500) or cents.",
         "不支持浮点数。请改用更小的单位，例如 ms(500) 或“分”。",

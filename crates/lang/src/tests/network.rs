@@ -102,7 +102,7 @@ impl Network {
     }
 
     /// Runs up to this time, and checks the invariants after every event.
-    pub fn run_until(&mut self, seconds: u64) {
+    pub(crate) fn run_until(&mut self, seconds: u64) {
         while self.step(seconds * 1_000_000) {
             assert_eq!(self.error(), None);
             for (index, property) in self.system.module.properties.iter().enumerate() {

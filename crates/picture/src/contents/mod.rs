@@ -185,7 +185,7 @@ impl Contents {
 
     /// A pipe needs no title for the queue that it is.
     #[must_use]
-    pub fn in_pipe(mut self) -> Contents {
+    pub(crate) fn in_pipe(mut self) -> Contents {
         if let Some(block) = self.blocks.iter_mut().find(|block| block.body == Body::Cells) {
             block.title = Text::NONE;
         }
@@ -205,7 +205,7 @@ impl Contents {
     }
 
     /// Adds a row below the first, for the value that that one has overwritten.
-    pub fn add_lost(&mut self, item: Item, colour: Colour) {
+    pub(crate) fn add_lost(&mut self, item: Item, colour: Colour) {
         let entries = vec![Entry { item, owner: Some((colour, Tie::Lost)) }];
         self.blocks.insert(self.blocks.len().min(1), Block { title: Text::NONE, body: Body::Rows(1, 0), entries });
     }
@@ -216,7 +216,7 @@ impl Contents {
     }
 
     /// In one column, without the room that it keeps free.
-    pub fn drawn_height(&self) -> f64 {
+    pub(crate) fn drawn_height(&self) -> f64 {
         height(&self.blocks)
     }
 
@@ -252,7 +252,7 @@ impl Contents {
         Some((row, first.owner.map(|(colour, _)| colour)))
     }
 
-    pub fn has_requests(&self) -> bool {
+    pub(crate) fn has_requests(&self) -> bool {
         self.blocks.iter().any(|block| block.body == Body::Requests)
     }
 

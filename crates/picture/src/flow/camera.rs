@@ -11,7 +11,7 @@ pub const LABEL_AHEAD_PX: f64 = 44.0;
 pub const TILE_PX: f64 = 240.0;
 
 /// The maximum zoom for fitting a short run to its view.
-pub const FIT_MAX: f64 = 3.0;
+pub(crate) const FIT_MAX: f64 = 3.0;
 
 /// The zoom that fits a short run to the view.
 pub fn fitting(view_px: f64, length: f64) -> f64 {
@@ -35,7 +35,7 @@ impl Camera {
 
     /// Sets how much of the view is ahead of the playhead.
     #[must_use]
-    pub fn with_trail(self, trail: f64) -> Camera {
+    pub(crate) fn with_trail(self, trail: f64) -> Camera {
         Camera { trail, ..self }
     }
 

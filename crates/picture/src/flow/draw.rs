@@ -38,7 +38,7 @@ const BAR_OFFSET_PX: f64 = 7.0;
 const BARS_MAX: u8 = 3;
 
 /// The class of an arrow, by the tone of its message.
-pub fn tone_class(tone: Tone) -> &'static str {
+pub(crate) fn tone_class(tone: Tone) -> &'static str {
     match tone {
         Tone::Request => "arrow request",
         Tone::Reply => "arrow reply",

@@ -18,13 +18,13 @@ use faultline_text::Language;
 
 /// The length of a page of labels, in pixels along the axis. Labels never cross a page's edges, so pages are placed
 /// independently. A run up to [`SINGLE_PAGE_PX_MAX`] is one page.
-pub const PAGE_PX: f64 = 960.0;
+pub(crate) const PAGE_PX: f64 = 960.0;
 /// See [`PAGE_PX`].
-pub const SINGLE_PAGE_PX_MAX: f64 = 4_800.0;
+pub(crate) const SINGLE_PAGE_PX_MAX: f64 = 4_800.0;
 
 /// The margins before the first instant and after the last, in pixels along the axis.
 pub const LEAD_PX: f64 = 32.0;
-pub const TRAIL_PX: f64 = 64.0;
+pub(crate) const TRAIL_PX: f64 = 64.0;
 
 /// A run's flow, ready to be drawn.
 #[derive(Clone, Copy)]

@@ -46,10 +46,10 @@ impl Area {
 }
 
 /// The least distance between lanes when time runs right, and when it runs down, in pixels.
-pub const LANE_GAP_PX_MIN: f64 = 34.0;
+pub(crate) const LANE_GAP_PX_MIN: f64 = 34.0;
 const LANE_GAP_DOWN_PX_MIN: f64 = 46.0;
 /// The greatest distance between lanes when time runs right.
-pub const LANE_GAP_PX_MAX: f64 = 168.0;
+pub(crate) const LANE_GAP_PX_MAX: f64 = 168.0;
 
 /// The positions of lanes and instants. *Along* is the direction of time; *across* is perpendicular to it.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -104,7 +104,7 @@ impl Geometry {
     }
 
     /// The node whose lane is nearest.
-    pub fn nearest_lane(&self, across: f64) -> NodeId {
+    pub(crate) fn nearest_lane(&self, across: f64) -> NodeId {
         let lane = ((across - self.first_lane) / self.lane_gap).round();
         NodeId(lane.clamp(0.0, self.lanes.saturating_sub(1) as f64) as u8)
     }
@@ -126,12 +126,12 @@ impl Geometry {
     }
 
     /// Converts a length along the axis to canvas pixels.
-    pub fn along_px(&self, extent: f64) -> f64 {
+    pub(crate) fn along_px(&self, extent: f64) -> f64 {
         extent * self.zoom
     }
 
     /// Where an area begins and ends along the axis.
-    pub fn along_of(&self, area: &Area) -> (f64, f64) {
+    pub(crate) fn along_of(&self, area: &Area) -> (f64, f64) {
         let (from, extent) = match self.orientation {
             Orientation::Right => (area.x, area.width),
             Orientation::Down => (area.y, area.height),

@@ -192,7 +192,7 @@ impl From<Loss> for MarkKind {
 }
 
 /// The kind of mark for an injected fault, if it has one.
-pub fn fault_mark_kind(fault: &Fault) -> Option<MarkKind> {
+pub(crate) fn fault_mark_kind(fault: &Fault) -> Option<MarkKind> {
     match fault {
         Fault::Crash { .. } => Some(MarkKind::Down),
         Fault::PowerLoss { .. } => Some(MarkKind::PowerLoss),

@@ -18,7 +18,7 @@ impl Flow {
     }
 
     /// The arrows that start before a position and are in flight there.
-    pub fn arrows_entering(&self, run: &ShownRun, axis: &Axis, at: f64) -> Vec<Mark> {
+    pub(crate) fn arrows_entering(&self, run: &ShownRun, axis: &Axis, at: f64) -> Vec<Mark> {
         let before = axis.instant(at - 1.0);
         let after = axis.instant(at);
         let meeting = self.messages.meeting(before, after).filter_map(|index| self.unfolded(run, axis, index));

@@ -99,7 +99,7 @@ impl Ring {
         fits.then(|| Layout { slots: self.slots.clone(), detail: Detail::ALL.len() - 1, walls: Vec::new(), axis: None })
     }
 
-    pub fn share_of(&self, node: NodeId) -> Option<Share> {
+    pub(crate) fn share_of(&self, node: NodeId) -> Option<Share> {
         let (ring, placement, _) = self.latest.as_ref()?;
         let (index, owner) = ring.owners.iter().enumerate().find(|(_, owner)| owner.node == node)?;
         let share = placement.shares.get(index)?;

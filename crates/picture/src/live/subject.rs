@@ -63,7 +63,7 @@ impl Subject {
     }
 
     /// A node's part of the ring, as it was last drawn.
-    pub fn share_of(&self, node: NodeId) -> Option<Share> {
+    pub(crate) fn share_of(&self, node: NodeId) -> Option<Share> {
         if let Subject::Ring(ring) = self { ring.share_of(node) } else { None }
     }
 }

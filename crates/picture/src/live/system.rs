@@ -144,7 +144,7 @@ impl System {
         links
     }
 
-    pub fn add_links(&mut self, links: impl Iterator<Item = Link>) {
+    pub(crate) fn add_links(&mut self, links: impl Iterator<Item = Link>) {
         for link in links {
             insert(&mut self.links, link);
         }

@@ -16,9 +16,9 @@
 mod assumptions;
 pub mod comparison;
 pub mod leaders;
-pub mod multi_paxos;
-pub mod paxos;
-pub mod raft;
+mod multi_paxos;
+mod paxos;
+mod raft;
 #[cfg(test)]
 mod sandbox_tests;
 

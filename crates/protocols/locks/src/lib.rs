@@ -18,12 +18,12 @@
 
 pub mod comparison;
 pub mod components;
-pub mod memcached_lock;
-pub mod redis_lock;
-pub mod redlock;
+mod memcached_lock;
+mod redis_lock;
+mod redlock;
 #[cfg(test)]
 mod sandbox_tests;
-pub mod zookeeper_lock;
+mod zookeeper_lock;
 
 faultline_protocol::family![
     memcached_lock::MemcachedLock,

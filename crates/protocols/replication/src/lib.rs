@@ -17,8 +17,8 @@
 
 pub mod comparison;
 pub mod components;
-pub mod leader_follower;
-pub mod merging_replicas;
+mod leader_follower;
+mod merging_replicas;
 pub mod partitioned_register;
 pub mod quorum_store;
 #[cfg(test)]

@@ -10,7 +10,7 @@
 //! files. [`PROTOCOLS`] lists it for the catalogue.
 
 pub mod comparison;
-pub mod web_session;
+mod web_session;
 
 faultline_protocol::family![web_session::WebSession,];
 

@@ -21,15 +21,15 @@ pub mod components;
 #[cfg(test)]
 mod condition_tests;
 pub mod local_message_table;
-pub mod saga;
+mod saga;
 #[cfg(test)]
 mod sandbox_tests;
-pub mod tcc;
+mod tcc;
 #[cfg(test)]
 mod tests;
-pub mod three_phase_commit;
+mod three_phase_commit;
 pub mod transactional_message;
-pub mod two_phase_commit;
+mod two_phase_commit;
 
 faultline_protocol::family![
     two_phase_commit::TwoPhaseCommit,

@@ -26,10 +26,10 @@ use std::fmt;
 pub const BYTES_MAX: usize = 64 * 1024;
 
 /// The maximum number of values in `view`, and in `compare`.
-pub const SECTIONS_MAX: usize = 8;
+pub(crate) const SECTIONS_MAX: usize = 8;
 
 /// The maximum length of a value in `view`.
-pub const SECTION_BYTES_MAX: usize = 24;
+pub(crate) const SECTION_BYTES_MAX: usize = 24;
 
 /// The keys other than faults and parameters. `packed` is reserved for a compressed encoding.
 pub const KEYS: [&str; 19] = [
@@ -54,7 +54,7 @@ pub enum Only {
 pub const EDITS_BYTES_MAX: usize = 17 * 1024;
 
 /// The key of the user's edits of the figure. No parameter's key has this form.
-pub const FIGURE_EDITS: &str = "figure.edits";
+pub(crate) const FIGURE_EDITS: &str = "figure.edits";
 
 /// The `view` of an embed that shows its steps one by one. It is also a key, unless a parameter has this name.
 pub const REVEAL: &str = "reveal";

@@ -44,7 +44,7 @@ use faultline_sim::time::Instant;
 use faultline_sim::topology::Topology;
 use faultline_sim::trace::NodeId;
 
-pub const RESET: &str = "reset";
+pub(crate) const RESET: &str = "reset";
 
 /// Every fault's key with an example, in the order in which the fault list offers them.
 pub const FAULTS: [(&str, &str); 16] = [

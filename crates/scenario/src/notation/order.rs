@@ -34,7 +34,7 @@ impl Notation<'_> {
         }
     }
 
-    pub fn knows_nodes_of_action(&self, action: &Scheduled) -> bool {
+    pub(crate) fn knows_nodes_of_action(&self, action: &Scheduled) -> bool {
         let known = |node: &NodeId| node.index() < self.topology.nodes.len();
         match action {
             Scheduled::Arrives(name) => known(&name.from) && known(&name.to),
@@ -46,7 +46,7 @@ impl Notation<'_> {
     }
 
     /// Parses a schedule of at most [`SCHEDULE_MAX`] actions.
-    pub fn read_schedule(&self, value: InputSlice) -> Read<Schedule> {
+    pub(crate) fn read_schedule(&self, value: InputSlice) -> Read<Schedule> {
         let mut slices = value.split_all(',').peekable();
         let prefix = slices.next_if(|slice| slice.text().starts_with('@'));
         let from = match prefix.and_then(|slice| slice.split('@')) {

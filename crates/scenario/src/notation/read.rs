@@ -17,7 +17,7 @@ use faultline_text::say;
 const SESSIONS_MAX: u64 = 200;
 
 impl Notation<'_> {
-    pub fn read_fault(&self, key: InputSlice, value: InputSlice) -> Read<Fault> {
+    pub(crate) fn read_fault(&self, key: InputSlice, value: InputSlice) -> Read<Fault> {
         let keys = FAULTS.iter().map(|(key, _)| *key);
         match migration::key(key.text(), keys.clone()).unwrap_or(key.text()) {
             "crash" => self.target(value).map(|(node, point)| Fault::Crash { node, injection_point: point }),
@@ -186,7 +186,7 @@ impl Notation<'_> {
     }
 
     /// `commit.1`, or `commit` without a subject
-    pub fn kind_and_subject(&self, slice: InputSlice) -> Read<(&'static str, Subject)> {
+    pub(crate) fn kind_and_subject(&self, slice: InputSlice) -> Read<(&'static str, Subject)> {
         let (kind, subject) = match slice.split('.') {
             Some((kind, subject)) => (kind, Subject(subject.number(0, u64::from(u32::MAX))? as u32)),
             None => (slice, Subject::NONE),

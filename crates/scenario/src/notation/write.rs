@@ -80,7 +80,7 @@ impl Notation<'_> {
     }
 
     /// Formats a node's event: `commit.1:p1`, `c:prepare.1`, `write:prepared.1`.
-    pub fn anchor_name(&self, anchor: &Anchor) -> String {
+    pub(crate) fn anchor_name(&self, anchor: &Anchor) -> String {
         match anchor {
             Anchor::Sends(name) => {
                 format!(

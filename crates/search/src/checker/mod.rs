@@ -230,19 +230,19 @@ impl Checker {
     }
 
     /// Whether the states that wait to be expanded are becoming fewer. Most of the search is then behind it.
-    pub fn is_converging(&self) -> bool {
+    pub(crate) fn is_converging(&self) -> bool {
         self.level.queue.len() * 10 < self.level.longest_queue * 9
     }
 
     /// Whether a finished search is a proof. Messages take no time in the model, which keeps the order of events only
     /// if every wait outlasts the messages around it.
-    pub fn can_prove(&self) -> bool {
+    pub(crate) fn can_prove(&self) -> bool {
         let is_covered = !self.model.seen.reads_clock && self.model.seen.uncovered.is_none() && !self.lacks_cuts;
         is_covered && !self.has_busy_loop && self.short_wait().is_none()
     }
 
     /// The shortest timeout or sleep that it has seen.
-    pub fn shortest_wait(&self) -> Option<Span> {
+    pub(crate) fn shortest_wait(&self) -> Option<Span> {
         self.model.seen.shortest_wait
     }
 
@@ -253,7 +253,7 @@ impl Checker {
     }
 
     /// Whether it has stopped for its budget, and this many times as much may let it finish within its memory.
-    pub fn may_finish_with(&self, factor: u64) -> bool {
+    pub(crate) fn may_finish_with(&self, factor: u64) -> bool {
         let Statistics { end, work, memory_bytes, .. } = &self.statistics;
         let growth = self.work_needed / work.max(&1);
         *end == Some(End::Work)

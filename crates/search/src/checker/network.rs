@@ -76,7 +76,7 @@ impl Flight {
         MessageName { to: self.to, kind, subject, from: self.from, ordinal: self.ordinal.into() }
     }
 
-    pub fn is_datagram(&self) -> bool {
+    pub(crate) fn is_datagram(&self) -> bool {
         !self.is_connected && self.order != Order::Detached
     }
 
@@ -107,7 +107,7 @@ impl Network {
     }
 
     /// The messages that were sent on its connection before it, in the same direction.
-    pub fn sent_before(&self, message: InFlight) -> impl Iterator<Item = &Flight> {
+    pub(crate) fn sent_before(&self, message: InFlight) -> impl Iterator<Item = &Flight> {
         let end = if self.flight(message).is_connected { usize::from(message.index) } else { 0 };
         self.flights[..end].iter().filter(move |it| it.is_connected && (it.from, it.to) == (message.from, message.to))
     }
@@ -132,7 +132,7 @@ impl Network {
         }
     }
 
-    pub fn unmark(&mut self, is_removed: impl Fn(Connection, NodeId, NodeId) -> bool) {
+    pub(crate) fn unmark(&mut self, is_removed: impl Fn(Connection, NodeId, NodeId) -> bool) {
         self.connections.retain(|(state, node, peer)| !is_removed(*state, *node, *peer));
     }
 

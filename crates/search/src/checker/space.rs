@@ -243,7 +243,7 @@ impl Space {
     }
 
     /// The same for the order of IDs.
-    pub fn uncovered_choice(&self) -> Option<Uncovered> {
+    pub(crate) fn uncovered_choice(&self) -> Option<Uncovered> {
         Uncovered::of(ProgramNode::of(&*self.topology.nodes.first()?.node)?.system(), &[])
     }
 
@@ -252,13 +252,13 @@ impl Space {
     }
 
     /// Whether the partitions that the assumptions allow are too many to list.
-    pub fn has_unlisted_cuts(&self) -> bool {
+    pub(crate) fn has_unlisted_cuts(&self) -> bool {
         let partitions = [FaultKind::Partition, FaultKind::OneWayPartition];
         self.topology.nodes.len() > ALL_SHAPES_NODES_MAX && partitions.iter().any(|kind| self.faults.has_kind(*kind))
     }
 
     /// Leaves out the faults and orders that cannot make a difference. The result holds only while no further link is observed.
-    pub fn specialise(&mut self, seen: &Observations, faults: u8) {
+    pub(crate) fn specialise(&mut self, seen: &Observations, faults: u8) {
         if seen.reads_clock {
             self.time = Time::Sampled(seen.durations.clone());
         }

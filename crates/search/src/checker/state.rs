@@ -148,7 +148,7 @@ impl State {
     }
 
     /// Whether a datagram is lost unless this fault ends in the present instant.
-    pub fn is_doomed_by(&self, space: &Space, hold: Hold, flight: &Flight) -> bool {
+    pub(crate) fn is_doomed_by(&self, space: &Space, hold: Hold, flight: &Flight) -> bool {
         let transit = Transit {
             is_connected: flight.is_connected,
             is_detached: flight.order == Order::Detached,
@@ -165,7 +165,7 @@ impl State {
     }
 
     /// Whether nothing but a partition keeps a message from reaching its receiver's machine.
-    pub fn is_next_to_arrive(&self, message: InFlight, flight: &Flight) -> bool {
+    pub(crate) fn is_next_to_arrive(&self, message: InFlight, flight: &Flight) -> bool {
         flight.hold.is_none() && !flight.has_arrived && self.network.ahead_of(message).all(|ahead| ahead.has_arrived)
     }
 
@@ -211,7 +211,7 @@ impl State {
 
     /// Whether a pooled message leaves its connection now: it would be delivered if it were not delayed, or it is the next
     /// request for a paused server.
-    pub fn can_detach(&self, model: &Model, message: InFlight) -> bool {
+    pub(crate) fn can_detach(&self, model: &Model, message: InFlight) -> bool {
         let space = &model.space;
         let flight = self.network.flight(message);
         if !flight.is_connected || flight.order == Order::Kept {
@@ -236,7 +236,7 @@ impl State {
     }
 
     /// Both directions of each connection that has a transaction or a late request, unless it is closed or already timing out.
-    pub fn session_links(&self, model: &Model) -> SmallVec<[(NodeId, NodeId); 4]> {
+    pub(crate) fn session_links(&self, model: &Model) -> SmallVec<[(NodeId, NodeId); 4]> {
         let mut links = SmallVec::new();
         for (server, local) in model.space.nodes().zip(&self.locals) {
             let node = &model.tables.local(*local).local.node;
@@ -256,7 +256,7 @@ impl State {
     /// The connections that can be reset.
     ///
     /// A program notices a reset only through a message, a pending call or a transaction, so its idle ones are left out.
-    pub fn resettable(&self, model: &Model) -> SmallVec<[(NodeId, NodeId); 4]> {
+    pub(crate) fn resettable(&self, model: &Model) -> SmallVec<[(NodeId, NodeId); 4]> {
         let node = |id: NodeId| &model.tables.local(self.locals[id.index()]).local.node;
         let mut connections = SmallVec::new();
         for (one, other) in self.network.all(Connection::Open) {
@@ -274,7 +274,7 @@ impl State {
     }
 
     /// That of an ordered connection, if it can outlive the connection.
-    pub fn oldest_request(&self, model: &Model, client: NodeId, server: NodeId) -> Option<(InFlight, &Flight)> {
+    pub(crate) fn oldest_request(&self, model: &Model, client: NodeId, server: NodeId) -> Option<(InFlight, &Flight)> {
         let oldest = self.network.in_flight().find(|(_, it)| it.is_connected && (it.from, it.to) == (client, server));
         oldest.filter(|(_, flight)| flight.order == Order::Kept && self.transport(model, flight).may_survive_close())
     }

@@ -202,12 +202,12 @@ impl Tables {
         &self.reactions[id as usize]
     }
 
-    pub fn local_identity(&self, id: LocalId, now: Instant) -> u64 {
+    pub(crate) fn local_identity(&self, id: LocalId, now: Instant) -> u64 {
         let entry = self.local(id);
         entry.identity.unwrap_or_else(|| hash_at(now, |hasher| entry.local.hash_into(hasher)))
     }
 
-    pub fn message_identity(&self, id: MessageId, now: Instant) -> u64 {
+    pub(crate) fn message_identity(&self, id: MessageId, now: Instant) -> u64 {
         let entry = self.message(id);
         entry.identity.unwrap_or_else(|| hash_at(now, |hasher| entry.hash_into(hasher)))
     }
@@ -226,7 +226,7 @@ impl Tables {
         Err(id)
     }
 
-    pub fn intern_local(&mut self, me: NodeId, mut local: Local) -> LocalId {
+    pub(crate) fn intern_local(&mut self, me: NodeId, mut local: Local) -> LocalId {
         let shows_records = local.node.visibility() == Visibility::Steps;
         let id = self.id(self.locals.len(), |hasher| {
             local.hash_into(hasher.bytes(&[0, me.0]));
@@ -305,12 +305,12 @@ impl Tables {
     }
 
     /// The message after a node has stopped waiting for these calls.
-    pub fn message_after_abandonment(&self, id: MessageId, caller: NodeId, calls: u32) -> MessageId {
+    pub(crate) fn message_after_abandonment(&self, id: MessageId, caller: NodeId, calls: u32) -> MessageId {
         self.message(id).call.filter(|(call, _)| is_among(*call, caller, calls)).map_or(id, |(_, abandoned)| abandoned)
     }
 
     /// The same for another node.
-    pub fn local_after_abandonment(&mut self, id: LocalId, caller: NodeId, calls: u32) -> LocalId {
+    pub(crate) fn local_after_abandonment(&mut self, id: LocalId, caller: NodeId, calls: u32) -> LocalId {
         if !self.local(id).served.iter().any(|call| is_among(*call, caller, calls)) {
             return id;
         }
@@ -327,7 +327,7 @@ impl Tables {
     }
 
     /// A node and a message for it, after the message has left its connection.
-    pub fn after_detachment(&mut self, id: LocalId, message: MessageId) -> (LocalId, MessageId) {
+    pub(crate) fn after_detachment(&mut self, id: LocalId, message: MessageId) -> (LocalId, MessageId) {
         let MessageEntry { from, to, order: Order::Kept | Order::Awaited | Order::Abandoned, .. } =
             *self.message(message)
         else {

@@ -56,7 +56,7 @@ impl Transition {
     }
 
     /// Whether time must pass before a cycle can take it again.
-    pub fn takes_time(&self, has_zero_wait: bool) -> bool {
+    pub(crate) fn takes_time(&self, has_zero_wait: bool) -> bool {
         self.moves.iter().any(|step| match step {
             Move::Wait(wait) => *wait != Some(Span::ZERO),
             Move::Reach(_) => !has_zero_wait,

@@ -69,7 +69,7 @@ pub(super) struct Keys<'a> {
 }
 
 impl Keys<'_> {
-    pub fn lapse(&mut self, slot: u8) {
+    pub(crate) fn lapse(&mut self, slot: u8) {
         self.replace(token(slot), NOW_MICROS);
     }
 

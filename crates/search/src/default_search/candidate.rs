@@ -129,7 +129,7 @@ impl Candidate {
     }
 
     /// When the last message that its faults hold up can arrive. A slow link delays even what is sent just before it heals.
-    pub fn last_effect(&self) -> Instant {
+    pub(crate) fn last_effect(&self) -> Instant {
         let arrivals = self.faults.iter().filter_map(|fault| match fault {
             Fault::SlowLink { at, lasting, by, .. } => Some(*at + (*lasting)? + *by),
             _ => None,

@@ -82,7 +82,7 @@ impl Choices {
     }
 
     /// Whether a run with one changed choice and no fault is left.
-    pub fn has_singles(&self) -> bool {
+    pub(crate) fn has_singles(&self) -> bool {
         self.untried.get(1).is_some_and(|waiting| !waiting.is_empty())
     }
 

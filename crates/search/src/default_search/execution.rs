@@ -133,7 +133,7 @@ impl Setup {
     }
 
     /// The nodes that the scenario's own faults take down.
-    pub fn crashed_nodes(&self) -> Vec<NodeId> {
+    pub(crate) fn crashed_nodes(&self) -> Vec<NodeId> {
         let is_crash = |fault: &&Fault| matches!(fault.kind(), Some(FaultKind::Crash | FaultKind::PowerLoss));
         self.scenario.faults.iter().filter(is_crash).filter_map(Fault::node).collect()
     }
@@ -144,7 +144,7 @@ impl Setup {
     }
 
     /// Why the assumptions exclude a counterexample. Empty if they do not.
-    pub fn breaches_of(&self, found: &Found) -> Vec<Breach> {
+    pub(crate) fn breaches_of(&self, found: &Found) -> Vec<Breach> {
         if found.property.kind != PropertyKind::Eventually && self.space.assumptions.downtime_max.is_none() {
             return self.space.breaches(&found.added);
         }
@@ -154,7 +154,13 @@ impl Setup {
     }
 
     /// The same for a run that violates a property at an instant. One of a safety property could always go on with a recovery.
-    pub fn breaches_in(&self, added: &[Fault], run: &Execution, property: &Property, at: Instant) -> Vec<Breach> {
+    pub(crate) fn breaches_in(
+        &self,
+        added: &[Fault],
+        run: &Execution,
+        property: &Property,
+        at: Instant,
+    ) -> Vec<Breach> {
         let mut breaches = self.space.breaches(added);
         if property.kind != PropertyKind::Eventually {
             breaches.extend(run.long_downtime(at));
@@ -188,7 +194,7 @@ impl Setup {
         self.execute_within(&self.topology, self.limits, added, until, unsettled, None)
     }
 
-    pub fn execute_within(
+    pub(crate) fn execute_within(
         &self,
         topology: &Topology,
         limits: Limits,
@@ -323,7 +329,7 @@ impl Execution {
     }
 
     /// Whether a node has been down for longer than assumed by this instant.
-    pub fn long_downtime(&self, by: Instant) -> Option<Breach> {
+    pub(crate) fn long_downtime(&self, by: Instant) -> Option<Breach> {
         self.overdue.filter(|(_, last)| by > *last).map(|(longest, _)| Breach::LongDowntime(longest))
     }
 

@@ -77,7 +77,7 @@ impl Findings {
     }
 
     /// The same for a run beyond them.
-    pub fn unsettled_beyond(&self, setup: &Setup) -> Vec<bool> {
+    pub(crate) fn unsettled_beyond(&self, setup: &Setup) -> Vec<bool> {
         let is_open = |(property, finding): (&&Property, &Finding)| {
             property.kind != PropertyKind::Sometimes && finding.counterexample.is_none() && finding.wants(1)
         };
@@ -86,7 +86,7 @@ impl Findings {
 
     /// Whether the question has its answer: the headline property is violated, or, if it was already, the worst other one.
     /// A search that `keeps_going` needs a violation of each.
-    pub fn are_enough(&self, setup: &Setup, keeps_going: bool) -> bool {
+    pub(crate) fn are_enough(&self, setup: &Setup, keeps_going: bool) -> bool {
         let all =
             || setup.properties.iter().zip(&self.0).filter(|(property, _)| property.kind != PropertyKind::Sometimes);
 
@@ -130,14 +130,14 @@ impl Findings {
     }
 
     /// Confirms and shrinks the safety properties' violations.
-    pub fn confirm_violations(&mut self, setup: &Setup, scope: Scope, added: &[Fault], run: &Execution) {
+    pub(crate) fn confirm_violations(&mut self, setup: &Setup, scope: Scope, added: &[Fault], run: &Execution) {
         for (index, at) in &run.violated {
             self.confirm(setup, scope, added, run, *index, *at);
         }
     }
 
     /// Records the liveness properties that a run inside the assumptions has left undecided.
-    pub fn note_pending(&mut self, setup: &Setup, added: &[Fault], run: &Execution) {
+    pub(crate) fn note_pending(&mut self, setup: &Setup, added: &[Fault], run: &Execution) {
         if run.ending.is_limit() || run.unended.is_some() {
             return;
         }

@@ -146,7 +146,7 @@ impl Target<'_> {
     }
 
     /// A crash with an immediate restart just after each kind of response, so that its sender forgets what it has said.
-    pub fn amnesias(&self) -> Vec<Candidate> {
+    pub(crate) fn amnesias(&self) -> Vec<Candidate> {
         let amnesia = |site: &Site| {
             let StepKind::Send(index) = site.step.kind else { return None };
             let message = Some(self.trace.message(index)).filter(|it| it.payload.tone() == Tone::Reply)?;
@@ -172,7 +172,7 @@ impl Target<'_> {
 
     /// The two-sided partitions that leave some nodes on neither side, from the first message on. Of those that block the
     /// same links of this run, it has one.
-    pub fn initial_partial_partitions(&self) -> Vec<Candidate> {
+    pub(crate) fn initial_partial_partitions(&self) -> Vec<Candidate> {
         let Some(site) = self.sites.iter().find(|site| matches!(site.anchor, Anchor::Receives(_))) else {
             return Vec::new();
         };
@@ -198,7 +198,7 @@ impl Target<'_> {
     }
 
     /// The partitions that begin when a connection falls silent. They end a session that has nothing to send.
-    pub fn idle_partitions(&self) -> Vec<Candidate> {
+    pub(crate) fn idle_partitions(&self) -> Vec<Candidate> {
         let magnitudes = Longest { target: self, own: None, subjects: BTreeSet::new() };
         let mut candidates = Vec::new();
         for (index, site) in self.sites.iter().enumerate().filter(|(_, site)| site.is_connected) {

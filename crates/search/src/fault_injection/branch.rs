@@ -257,7 +257,7 @@ impl Branch {
     }
 
     /// When the next event happens, unless the run ends.
-    pub fn next_instant(&self) -> Option<Instant> {
+    pub(crate) fn next_instant(&self) -> Option<Instant> {
         match self.next {
             Next::Act(Act { at, .. }) | Next::Fault { at, .. } => Some(at),
             Next::End(_) => None,
@@ -268,7 +268,7 @@ impl Branch {
     ///
     /// An open fault ends just after an instant, never later in the gap, so a race that needs a timer to be set in
     /// between is missed.
-    pub fn between_instants(&mut self, points: &InjectionPoints, from: Option<Instant>, record: &Record) {
+    pub(crate) fn between_instants(&mut self, points: &InjectionPoints, from: Option<Instant>, record: &Record) {
         if !self.can_inject || self.is_closed() {
             return;
         }

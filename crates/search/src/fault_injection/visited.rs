@@ -92,7 +92,7 @@ impl Visited {
     }
 
     /// Counts the run's current timers as active, because not all of its continuations are seen to their end.
-    pub fn keep_deadlines(&mut self, driver: &Driver) {
+    pub(crate) fn keep_deadlines(&mut self, driver: &Driver) {
         if !self.path.is_empty() {
             let first = self.push_active_timers(driver);
             self.pop_timers(first);

@@ -82,7 +82,7 @@ impl Draws {
     }
 
     /// The same request for every node, starting at a random one. The first that accepts it executes it.
-    pub fn request_causes(&mut self, request: &CustomFault, nodes: &[NodeId]) -> Vec<Cause> {
+    pub(crate) fn request_causes(&mut self, request: &CustomFault, nodes: &[NodeId]) -> Vec<Cause> {
         let first = self.place("who is asked", nodes.len());
         let arguments = request.arguments.iter().map(|argument| {
             let choices = argument.maximum - argument.minimum + 1;

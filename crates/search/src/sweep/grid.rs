@@ -2,7 +2,7 @@
 
 use super::axis::{Dimension, Point};
 use crate::default_search::ExplainedCounterexample;
-use crate::verdicts::ANY_FAULTS;
+use crate::verdicts::Row;
 use faultline_check::Property;
 use faultline_sim::fault_kind::FaultKind;
 use faultline_text::{Text, say};
@@ -48,10 +48,20 @@ pub enum Outcome {
     /// The protocol does not accept these values, or does not promise the property with them.
     Refused(Text),
     /// For every run inside the assumptions. The text names any exceptions, and says how many states that took.
-    Verified(Text),
+    Verified {
+        detail: Text,
+        /// `None` for any number of faults.
+        faults: Option<u8>,
+        has_exceptions: bool,
+    },
 }
 
 impl Outcome {
+    pub fn verified(row: &Row) -> Outcome {
+        let faults = if row.any_faults { None } else { row.verified_faults };
+        Outcome::Verified { detail: row.detail.clone(), faults, has_exceptions: row.exceptions != Text::NONE }
+    }
+
     /// For a cell.
     pub fn label(&self) -> Text {
         match self {
@@ -62,7 +72,7 @@ impl Outcome {
             Outcome::Untriggered(_) => Text::new("not triggered", "故障未触发"),
             Outcome::NotChecked(_) => Text::new("not checked", "未检查"),
             Outcome::Refused(_) => Text::new("n/a", "不适用"),
-            Outcome::Verified(_) => Text::new("verified", "已验证"),
+            Outcome::Verified { .. } => Text::new("verified", "已验证"),
         }
     }
 
@@ -93,9 +103,10 @@ impl Outcome {
                 let zh = grouped(*runs);
                 say!("Incomplete: no violation in {en}", "搜索未完成：运行 {zh} 次，未发现反例")
             }
-            Outcome::Untriggered(why) | Outcome::NotChecked(why) | Outcome::Refused(why) | Outcome::Verified(why) => {
-                why.clone()
-            }
+            Outcome::Untriggered(why)
+            | Outcome::NotChecked(why)
+            | Outcome::Refused(why)
+            | Outcome::Verified { detail: why, .. } => why.clone(),
         }
     }
 }
@@ -160,13 +171,13 @@ impl Grid {
             ),
         };
 
-        // A cell has room for one word, so this is where the proof with the fewest faults and the most exceptions names them.
-        let proofs =
-            self.cells.iter().map(|cell| &cell.outcome).filter(|outcome| matches!(outcome, Outcome::Verified(_)));
-        let line = match proofs
-            .map(Outcome::sentence)
-            .max_by_key(|detail| (!detail.en.contains(&*ANY_FAULTS.en), detail.en.len()))
-        {
+        // A cell has room for one word, so this is where the proof with the fewest faults and any exceptions names them.
+        let proofs = self.cells.iter().filter_map(|cell| match &cell.outcome {
+            Outcome::Verified { detail, faults, has_exceptions } => Some((detail, *faults, *has_exceptions)),
+            _ => None,
+        });
+        let weakest = proofs.min_by_key(|(_, faults, has_exceptions)| (faults.unwrap_or(u8::MAX), !has_exceptions));
+        let line = match weakest.map(|(detail, ..)| detail) {
             Some(detail) => say!("{line} The weakest proof: {detail}.", "{}其中最弱的证明：{}。", line.zh, detail.zh),
             None => line,
         };

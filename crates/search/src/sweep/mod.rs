@@ -176,7 +176,7 @@ fn finish(cell: &mut Cell, report: &DefaultSearchReport) {
             Some(why) => Outcome::Untriggered(why),
             None => Outcome::NotChecked(report.brief.result.clone()),
         },
-        None if row.verdict == Verdict::Verified => Outcome::Verified(row.detail.clone()),
+        None if row.verdict == Verdict::Verified => Outcome::verified(row),
         None if report.is_complete() => Outcome::Complete { runs: report.runs },
         None => Outcome::Incomplete { runs: report.runs },
     };

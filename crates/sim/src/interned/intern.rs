@@ -46,13 +46,6 @@ impl NodePart {
 }
 
 impl World {
-    /// Interns the world's components and appends their IDs to `row`. Message and local indices depend on history, so
-    /// they are resolved through `trace` and renumbered. `before` holds the components of the state that this one was
-    /// restored from, if any, in the order of its row; unchanged nodes are not encoded again.
-    pub fn take_apart(&self, trace: &Trace, before: &[(u32, &Part)], number: &mut Number, row: &mut Vec<u32>) {
-        self.take_apart_in(Scope::All, trace, &|index| before.get(index).copied(), number, row);
-    }
-
     /// Like [`World::take_apart`], for a world that was restored in this scope.
     pub fn take_apart_in<'a>(
         &self,

@@ -53,7 +53,7 @@ pub enum Distribution {
 
 impl Distribution {
     /// The largest Pareto alpha, in thousandths. The distribution is then almost constant.
-    pub const ALPHA_MAX_THOUSANDTHS: u32 = 1_000_000;
+    pub(crate) const ALPHA_MAX_THOUSANDTHS: u32 = 1_000_000;
 
     /// Whether this is [`Distribution::Fixed`].
     pub fn is_fixed(&self) -> bool {

@@ -20,10 +20,10 @@ pub struct Zipf {
 }
 
 impl Zipf {
-    pub const RANKS_MAX: u32 = 1_000_000;
+    pub(crate) const RANKS_MAX: u32 = 1_000_000;
 
     /// The largest exponent, in thousandths: all but a millionth of the draws fall on rank 0.
-    pub const EXPONENT_MAX_THOUSANDTHS: u32 = 20_000;
+    pub(crate) const EXPONENT_MAX_THOUSANDTHS: u32 = 20_000;
 
     /// Builds the table. An exponent of 0 makes all ranks equally likely, one of 1,000 thousandths is Zipf's own.
     ///

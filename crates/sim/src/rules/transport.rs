@@ -105,7 +105,7 @@ impl Transport {
     }
 
     /// Whether it leaves its connection if it is delayed. Only a crash of its receiver can lose it after that.
-    pub fn detaches_when_delayed(self) -> bool {
+    pub(crate) fn detaches_when_delayed(self) -> bool {
         self.detaches_at_paused_server() || self == Transport::PooledResponse
     }
 

@@ -37,7 +37,7 @@ impl Staged {
     }
 
     /// Its frame, with the columns of another run that the reader can switch to.
-    pub fn alternating_with(&self, other: &Staged) -> Link {
+    pub(crate) fn alternating_with(&self, other: &Staged) -> Link {
         let has_steps = self.link.picture == Some(Picture::Steps);
         let is_related = has_steps && self.link.scenario.shares_names_with(&other.link.scenario);
         Link { beside: is_related.then(|| other.link.scenario.clone()), ..self.bare() }

@@ -10,6 +10,7 @@ use faultline_course::Track;
 use faultline_figure::ShownRun;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::Link;
+use faultline_scenario::link::Picture;
 use faultline_text::{Text, say};
 use maud::html;
 
@@ -25,7 +26,8 @@ pub(super) fn files(
     let edition = document.edition;
     let failed = |reason: Text| Failure::Input(format!("puzzle {}: {reason}", track.puzzle_id()));
     let start = puzzle.link(edition.language);
-    let link = Link::read(&start, Catalogue(&[])).map_err(|bad| failed(bad.sentence()))?;
+    let mut link = Link::read(&start, Catalogue(&[])).map_err(|bad| failed(bad.sentence()))?;
+    link.picture = Some(Picture::Timeline);
     let solution = puzzle.solved_link(edition.language).map_err(|bad| failed(bad.sentence()))?;
     let run = ShownRun::of(link.scenario.clone());
     let property = run.asked().map_or(&Text::NONE, |result| &result.property.title);
@@ -53,7 +55,7 @@ pub(super) fn files(
                     }
                 }
             }
-            fault-line src={ (document.address(&start)) "&embed=puzzle" } theme="host" {
+            fault-line src={ (document.address(&start)) "&embed=puzzle&picture=timeline" } theme="host" {
                 a href=(document.address(&start)) { img src=(PICTURE) alt=(edition.words(&puzzle.title)); }
             }
             div.judging.scripted { (status()) }

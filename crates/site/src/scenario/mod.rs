@@ -16,6 +16,7 @@ use faultline_figure::ShownRun;
 use faultline_figure::subject::suited_to;
 use faultline_scenario::catalogue::Listed;
 use faultline_scenario::link::Link;
+use faultline_scenario::link::Picture;
 use page::Page;
 use std::path::Path;
 
@@ -39,7 +40,7 @@ pub(crate) fn files(
         files.push((format!("{own}index.html"), html));
 
         // Published posts link to `run.svg`, so it stays the timeline.
-        for (name, picture) in [("run.svg", None), ("figure.svg", Some(suited_to(run)))] {
+        for (name, picture) in [("run.svg", Some(Picture::Timeline)), ("figure.svg", Some(suited_to(run)))] {
             let link = Link { language: Some(edition.language), picture, ..Link::of_scenario(listed) };
             let image = svg::picture(run, &link).map_err(|reason| Failure::Input(format!("{id}: {}", reason.en)))?;
             files.push((format!("{own}{name}"), image));

@@ -170,7 +170,7 @@ impl<'a> Rows<'a> {
     }
 
     /// The rows that a new row with these values refers to, each with its table.
-    pub fn ensure_parents(&mut self, table: usize, values: &Values) -> Vec<(usize, Values)> {
+    pub(crate) fn ensure_parents(&mut self, table: usize, values: &Values) -> Vec<(usize, Values)> {
         self.parents(table, values, self.schema.foreign_keys.len())
     }
 

@@ -8,7 +8,7 @@ use super::function::Call;
 use crate::refusal::Result;
 
 impl Call<'_> {
-    pub fn is_advisory(&self) -> bool {
+    pub(crate) fn is_advisory(&self) -> bool {
         self.name.starts_with("pg_") && self.name.contains("_advisory_")
             || matches!(&*self.name, "get_lock" | "release_lock" | "release_all_locks")
     }

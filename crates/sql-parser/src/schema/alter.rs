@@ -8,7 +8,7 @@ use crate::syntax::{Cursor, Lexeme, Lexemes, Name, Noun};
 
 impl Draft {
     /// Whether a statement only removes what does not exist yet, as at the start of a dump.
-    pub fn is_cleanup(&self, statement: &[Lexeme]) -> bool {
+    pub(crate) fn is_cleanup(&self, statement: &[Lexeme]) -> bool {
         if statement.begin("DROP INDEX|DROP DATABASE|DROP SCHEMA|ALTER TABLE") {
             return self.tables.is_empty() && statement.include("DROP");
         }
@@ -16,7 +16,7 @@ impl Draft {
     }
 
     /// Reads what follows `ALTER TABLE`. Returns the table's next key, if the statement sets it.
-    pub fn alter(&mut self, cursor: &mut Cursor) -> Result<Option<(usize, i64)>> {
+    pub(crate) fn alter(&mut self, cursor: &mut Cursor) -> Result<Option<(usize, i64)>> {
         cursor.eat("IF EXISTS");
         cursor.eat("ONLY");
         let table = self.find(&cursor.name()?)?;

@@ -46,7 +46,7 @@ impl Draft {
     }
 
     /// Only a database's collation matters.
-    pub fn create_database(&mut self, cursor: &mut Cursor) -> Result<()> {
+    pub(crate) fn create_database(&mut self, cursor: &mut Cursor) -> Result<()> {
         while !cursor.rest().is_empty() {
             if !types::read_collation(cursor, &mut self.collation)? {
                 cursor.read(Some)?;

@@ -103,7 +103,7 @@ impl Draft {
         }
     }
 
-    pub fn may_have_rows(&self, table: &Name) -> Result<bool> {
+    pub(crate) fn may_have_rows(&self, table: &Name) -> Result<bool> {
         Ok(self.tables[self.find(table)?].may_have_rows)
     }
 

@@ -111,7 +111,7 @@ impl Script {
     }
 
     /// The only level that the prose names, with its line, unless a statement sets or shows one.
-    pub fn level_in_prose(&self) -> Option<(u32, Isolation)> {
+    pub(crate) fn level_in_prose(&self) -> Option<(u32, Isolation)> {
         if self.statements.iter().any(|source| source.outline.contains("ISOLATION")) {
             return None;
         }

@@ -58,7 +58,7 @@ impl<'d> Search<'d> {
     }
 
     /// Whether a row that it matched could be part of a cycle of waits.
-    pub fn may_deadlock(self) -> bool {
+    pub(crate) fn may_deadlock(self) -> bool {
         let is_rival = |other: Search| {
             let is_near = other.query.table == self.query.table || self.is_related(other);
             (self.may_share_row(other) || (is_near && self.reaches_other_rows()))

@@ -220,7 +220,7 @@ impl Party {
 
 impl RecordLock {
     /// Each partition has indexes of its own, and so counts as a table.
-    pub fn is_in_table_of(&self, other: &RecordLock) -> bool {
+    pub(crate) fn is_in_table_of(&self, other: &RecordLock) -> bool {
         (&self.database, &self.table, &self.partition) == (&other.database, &other.table, &other.partition)
     }
 

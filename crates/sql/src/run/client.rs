@@ -144,7 +144,7 @@ impl Client {
     }
 
     /// Returns the transaction that the statement has committed, if any.
-    pub fn succeed(
+    pub(crate) fn succeed(
         &mut self,
         design: &Design,
         statement: &Statement,

@@ -100,7 +100,7 @@ impl<'w> Design<'w> {
     }
 
     /// Whether InnoDB may get something to purge, or PostgreSQL may read some rows in heap order.
-    pub fn has_server_choices(&self) -> bool {
+    pub(crate) fn has_server_choices(&self) -> bool {
         let schema = self.schema();
         let mut queries = self.commands().flat_map(|command| command.statement.queries());
         match schema.engine {

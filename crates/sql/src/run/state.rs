@@ -71,7 +71,7 @@ impl State {
     }
 
     /// How many transactions have run a query and not ended.
-    pub fn open_transactions(&self) -> usize {
+    pub(crate) fn open_transactions(&self) -> usize {
         self.clients.iter().filter(|client| !client.uncommitted.is_empty()).count()
     }
 
@@ -81,12 +81,12 @@ impl State {
     }
 
     /// The sessions that have stopped between two steps of a statement, without waiting.
-    pub fn paused_sessions(&self) -> Vec<usize> {
+    pub(crate) fn paused_sessions(&self) -> Vec<usize> {
         self.database.paused().map(position).collect()
     }
 
     /// Whether at most one session has a statement to come, or a transaction.
-    pub fn is_serial(&self) -> bool {
+    pub(crate) fn is_serial(&self) -> bool {
         let is_active = |client: &&Arc<Client>| {
             !matches!(client.phase, Phase::Finished)
                 || self.database.transactions().any(|it| position(it) == client.session)
@@ -100,7 +100,7 @@ impl State {
     }
 
     /// The move that gets on with a run without a further race or fault.
-    pub fn default_move(&self) -> Option<Move> {
+    pub(crate) fn default_move(&self) -> Option<Move> {
         let sessions = 0..self.clients.len();
         let runnable = self.database.runnable().first().map(|it| Move::Step(position(*it)));
         let mut others = sessions.clone().map(Move::DeadlockTimeout).chain(sessions.map(Move::Statement));
@@ -113,12 +113,12 @@ impl State {
     }
 
     /// A session whose statement has been planned, and so comes next.
-    pub fn planned_session(&self) -> Option<usize> {
+    pub(crate) fn planned_session(&self) -> Option<usize> {
         self.clients.iter().position(|client| client.row_order != RowOrder::Index)
     }
 
     /// The command that a session is running or will send next, unless it must recover from an error first.
-    pub fn current_command(&self, session: usize) -> Option<usize> {
+    pub(crate) fn current_command(&self, session: usize) -> Option<usize> {
         let client = &self.clients[session];
         matches!(client.phase, Phase::Ready | Phase::Running).then_some(client.position)
     }
@@ -225,7 +225,7 @@ impl State {
     }
 
     /// An estimate from a state's encoding, for one that shares no rows with the state before it.
-    pub fn bytes_in_memory(encoding: &[u8]) -> usize {
+    pub(crate) fn bytes_in_memory(encoding: &[u8]) -> usize {
         encoding.len() * 13
     }
 

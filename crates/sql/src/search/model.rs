@@ -114,7 +114,7 @@ impl<'a> Sessions<'a> {
     }
 
     /// A batch of large states could take all the memory before the checker looks at it.
-    pub fn allow_bytes(&self, bytes: u64) {
+    pub(crate) fn allow_bytes(&self, bytes: u64) {
         self.bytes_left.store(bytes.try_into().unwrap_or(i64::MAX), Relaxed);
     }
 

@@ -28,7 +28,7 @@ pub(crate) enum Incident {
 }
 
 impl Incident {
-    pub const INSTRUCTIVE: [Incident; 3] = [Incident::SerializationFailure, Incident::Wait, Incident::Overlap];
+    pub(crate) const INSTRUCTIVE: [Incident; 3] = [Incident::SerializationFailure, Incident::Wait, Incident::Overlap];
 
     pub fn of(design: &Design, transition: &Transition, after: &State) -> Option<Incident> {
         let reports = &transition.reports;
@@ -95,12 +95,12 @@ impl<'w> Property<'w> {
     }
 
     /// For a state in which it holds: the read on which that depends, if the text does not say whether a write relies on it.
-    pub fn unclear_read(self, design: &Design, state: &State) -> Option<Unclear> {
+    pub(crate) fn unclear_read(self, design: &Design, state: &State) -> Option<Unclear> {
         let applies = matches!(self, Property::Serializable) && state.is_finished() && !state.has_ignored_error;
         applies.then(|| unclear_read(design, state)).flatten()
     }
 
-    pub fn is_violated_by(self, design: &Design, trace: &Trace) -> Result<bool, Error> {
+    pub(crate) fn is_violated_by(self, design: &Design, trace: &Trace) -> Result<bool, Error> {
         Ok(self.holds(design, &trace.last, Incident::Deadlock.frame(design, trace).is_some())? == Some(false))
     }
 }

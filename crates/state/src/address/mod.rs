@@ -43,7 +43,7 @@ pub const SEARCH: &str = "search";
 const DRAFT: &str = "draft";
 
 /// The sandbox on the front page. `xtask/wasm/modules.txt` names its protocol.
-pub const FRONT_SANDBOX: &str = "redis-lock-sandbox";
+pub(crate) const FRONT_SANDBOX: &str = "redis-lock-sandbox";
 
 /// The scenario of an embed whose link names none.
 pub fn opening() -> Listed {
@@ -154,7 +154,7 @@ fn present(state: &mut State, talk: Talk) {
 }
 
 /// Opens a scene of a talk, paused at its start unless it is Live.
-pub fn open_scene(state: &mut State, link: Link) {
+pub(crate) fn open_scene(state: &mut State, link: Link) {
     let at = link.at;
     // A slide looks the same on every machine.
     let preferred = state.preferred_picture.take();

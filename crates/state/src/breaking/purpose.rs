@@ -221,7 +221,7 @@ fn has_same_faults(before: &ShownRun, after: &ShownRun) -> bool {
 }
 
 /// The group of an edit that was not a suggestion.
-pub fn of_edit(before: &Scenario, after: &Scenario) -> Purpose {
+pub(crate) fn of_edit(before: &Scenario, after: &Scenario) -> Purpose {
     let is_injected = |fault: &Fault| !before.faults.contains(fault) && !matches!(fault, Fault::Restart { .. });
     if before.protocol.id() != after.protocol.id() {
         Purpose::Compare

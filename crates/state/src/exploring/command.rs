@@ -37,7 +37,7 @@ pub enum Command {
 }
 
 /// Whether the command is a no-op.
-pub fn changes_nothing(state: &State, command: &Command) -> bool {
+pub(crate) fn changes_nothing(state: &State, command: &Command) -> bool {
     let running = |number: u32| inquiry::for_worker(state).filter(|inquiry| inquiry.number == number);
     match command {
         Command::Ask(_) | Command::Open(_) => state.frame.read_only,

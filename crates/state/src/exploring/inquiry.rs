@@ -77,7 +77,7 @@ pub struct Inquiry {
 
 impl SubmittedTask {
     /// Whether the result goes to the strip under the scrubber rather than the panel.
-    pub fn is_for_strip(&self) -> bool {
+    pub(crate) fn is_for_strip(&self) -> bool {
         matches!(self.task, Task::Reach(..))
     }
 

@@ -94,7 +94,7 @@ impl Inquiry {
 }
 
 /// Opens a new counterexample, unless the user has moved on since starting the search.
-pub fn open_answer(state: &mut State) {
+pub(crate) fn open_answer(state: &mut State) {
     let Some(inquiry) = state.inquiry.clone() else { return };
     let player = &state.player;
     let is_idle = !player.playing && player.popover.is_none() && player.choosing.is_none();

@@ -17,13 +17,13 @@ pub const ON_CONNECTION: Text = Text::new("TCP would retransmit it if dropped.",
 pub const EXPLAIN: Text = Text::new("Explain", "查看原因");
 pub const START_OVER: Text = Text::new("Start over", "重新开始");
 pub const FAST_FORWARD: Text = Text::new("Fast-forward", "快进");
-pub const TOO_LATE: Text = Text::new(
+pub(crate) const TOO_LATE: Text = Text::new(
     "This far into a long run, add faults in Steps or the timeline.",
     "运行太长，请在步骤或时间线视图中注入此处的故障。",
 );
 pub const OPEN_SANDBOX: Text = Text::new("Open the sandbox", "打开沙盒");
 pub const TRIES: Text = Text::new("Guided tries", "引导实验");
-pub const START_TRY: Text = Text::new("Start a guided try", "开始引导实验");
+pub(crate) const START_TRY: Text = Text::new("Start a guided try", "开始引导实验");
 pub const FREE_PLAY: Text = Text::new("Play freely", "自由操作");
 pub const PLAYING: Text = Text::new("Playing…", "播放中…");
 

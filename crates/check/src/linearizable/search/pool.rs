@@ -90,7 +90,7 @@ impl Pool {
     }
 
     /// Whether all operations of a set are in use, after taking one more of a class.
-    pub fn has_used(&self, mut set: Used, taking: Option<u32>, examined: &mut usize) -> bool {
+    pub(crate) fn has_used(&self, mut set: Used, taking: Option<u32>, examined: &mut usize) -> bool {
         loop {
             let Set { rest, class, used, is_on_trail } = self.sets[set.0 as usize];
             *examined += 1;

@@ -32,7 +32,7 @@ pub(super) struct Decision {
 
 impl Order {
     /// Each node's latest decision just after an instant.
-    pub fn outcomes_at(&self, at: Instant) -> SortedMap<NodeId, Outcome> {
+    pub(crate) fn outcomes_at(&self, at: Instant) -> SortedMap<NodeId, Outcome> {
         let mut outcomes = SortedMap::new();
         for decision in self.decisions.iter().filter(|decision| decision.at <= at) {
             outcomes.insert(decision.node, decision.outcome);

@@ -11,7 +11,7 @@ use crate::balancing::{Balancer, Fleet, Guarantee, Index, Provider, Request};
 use serde::Serialize;
 
 /// The number of failures that reduces the effective weight to zero (nginx: `max_fails`, 1).
-pub const FAILS_MAX: i64 = 1;
+pub(crate) const FAILS_MAX: i64 = 1;
 
 /// nginx's smooth weighted round robin.
 #[derive(Clone, Debug, Default, Serialize)]

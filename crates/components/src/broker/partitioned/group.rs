@@ -51,7 +51,7 @@ impl fmt::Display for Refusal {
 impl std::error::Error for Refusal {}
 
 impl Group {
-    pub fn rebalance(&mut self) {
+    pub(crate) fn rebalance(&mut self) {
         let joined = match self.phase {
             Phase::Preparing { .. } => return,
             // They have received no assignment since joining.
@@ -91,7 +91,7 @@ impl Group {
         }
     }
 
-    pub fn may_read(&self, member: NodeId, generation: u32) -> Result<(), Refusal> {
+    pub(crate) fn may_read(&self, member: NodeId, generation: u32) -> Result<(), Refusal> {
         self.may_commit(member, Some(generation))?;
         if self.phase == Phase::Stable { Ok(()) } else { Err(Refusal::Rebalancing) }
     }

@@ -11,7 +11,7 @@ pub const TRUSTED: Span = Span::seconds(30);
 /// The interval for renewing locks and requesting missing ones (`rocketmq.client.rebalance.lockInterval`).
 pub const RENEWED: Span = Span::seconds(20);
 /// The session timeout (`channelExpiredTimeout`).
-pub const SESSION: Span = Span::seconds(120);
+pub(crate) const SESSION: Span = Span::seconds(120);
 
 /// Each queue's lock holder and expiry. In memory only.
 #[derive(Clone, Debug, Default, Serialize)]

@@ -150,7 +150,7 @@ fn draw(matching: &Matching, outlines: [&Outline; 2], layers: Option<&[Layer; 2]
 }
 
 /// Runs of different protocols share only the property in which they end. `outlines` are theirs, from left to right.
-pub fn unrelated(runs: [&ShownRun; 2], outlines: [&Outline; 2]) -> [Outline; 2] {
+pub(crate) fn unrelated(runs: [&ShownRun; 2], outlines: [&Outline; 2]) -> [Outline; 2] {
     let closings = Closing::of_pair(&Edit::between(runs[0].unedited(), runs[1].unedited()));
     [0, 1].map(|side| match &closings {
         Some(closings) if !runs[side].is_empty() => {

@@ -48,7 +48,7 @@ fn item(source: Source, index: usize) -> Option<Item> {
 }
 
 impl Source<'_> {
-    pub fn is_cause(self, item: Item) -> bool {
+    pub(crate) fn is_cause(self, item: Item) -> bool {
         self.diagnosis.causes.contains(&item)
     }
 }

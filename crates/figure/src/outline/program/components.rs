@@ -35,7 +35,7 @@ impl Source<'_> {
     }
 
     /// Whether a timer of a Redis removes a key.
-    pub fn is_expiry(self, event: EventIndex) -> bool {
+    pub(crate) fn is_expiry(self, event: EventIndex) -> bool {
         let step = self.run.trace.event(event);
         matches!(step.kind, StepKind::Fire(_)) && self.is(step.node, Component::Redis) && self.assigns(event)
     }
@@ -64,7 +64,7 @@ impl Source<'_> {
     }
 
     /// The statement that travels with a `BEGIN` and shares its fate.
-    pub fn first_statement(self, begin: MessageIndex) -> Option<MessageIndex> {
+    pub(crate) fn first_statement(self, begin: MessageIndex) -> Option<MessageIndex> {
         let database = self.message(begin).name.to;
         if !self.is(database, Component::Database) || self.method(begin) != "begin" || !self.has_own_labels() {
             return None;

@@ -91,7 +91,7 @@ pub(super) fn causal_past(source: Source) -> Vec<bool> {
 
 impl Source<'_> {
     /// Whether an event comes too late to explain anything.
-    pub fn is_aftermath(self, event: EventIndex) -> bool {
+    pub(crate) fn is_aftermath(self, event: EventIndex) -> bool {
         if event > self.last {
             return true;
         }

@@ -85,11 +85,11 @@ impl<'a> Version<'a> {
     }
 
     /// Its changes to places that the other leaves alone.
-    pub fn changes_beyond<'s>(&'s self, other: &'s Version) -> impl Iterator<Item = &'s FieldChange> {
+    pub(crate) fn changes_beyond<'s>(&'s self, other: &'s Version) -> impl Iterator<Item = &'s FieldChange> {
         self.changes.iter().filter(|change| other.changes.iter().all(|it| !it.place.overlaps(&change.place)))
     }
 
-    pub fn calls_beyond(&self, other: &Version) -> Vec<(NodeId, &'a str)> {
+    pub(crate) fn calls_beyond(&self, other: &Version) -> Vec<(NodeId, &'a str)> {
         self.calls.iter().copied().filter(|call| !other.calls.contains(call)).collect()
     }
 }

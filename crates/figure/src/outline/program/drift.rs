@@ -33,7 +33,7 @@ impl Source<'_> {
     }
 
     /// The drift of the next timer of each node whose clock runs slow, if it is pending at this event.
-    pub fn slow_timers(self, event: EventIndex) -> Vec<Text> {
+    pub(crate) fn slow_timers(self, event: EventIndex) -> Vec<Text> {
         let mut sentences = Vec::new();
         for fault in &self.run.scenario.faults {
             let Fault::ClockRate { node, error_ppm: ..0, .. } = *fault else { continue };

@@ -22,7 +22,7 @@ impl<'a> Source<'a> {
     }
 
     /// Whether it is a user's program, other than a copy that keeps the labels of a catalogue program.
-    pub fn has_own_labels(self) -> bool {
+    pub(crate) fn has_own_labels(self) -> bool {
         first_node(self.run).is_some_and(|node| node.instance.presentation.get().is_none_or(Option::is_none))
     }
 
@@ -45,7 +45,11 @@ impl<'a> Source<'a> {
     }
 
     /// Those of a node after an event.
-    pub fn later_activities(self, node: NodeId, event: EventIndex) -> impl Iterator<Item = (EventIndex, &'a Activity)> {
+    pub(crate) fn later_activities(
+        self,
+        node: NodeId,
+        event: EventIndex,
+    ) -> impl Iterator<Item = (EventIndex, &'a Activity)> {
         let all = (0..).zip(&self.diagnosis.activities).skip(event as usize + 1);
         all.filter(move |(event, _)| self.run.trace.event(*event).node == node)
     }
@@ -56,12 +60,12 @@ impl<'a> Source<'a> {
     }
 
     /// Whether a task is among those that run when a message is sent.
-    pub fn may_send(self, task: u32, message: MessageIndex) -> bool {
+    pub(crate) fn may_send(self, task: u32, message: MessageIndex) -> bool {
         self.activity(self.sent(message)).is_some_and(|activity| activity.tasks.contains(&task))
     }
 
     /// The activity that computes a response, which may then wait for the fsync of another task.
-    pub fn responding(self, response: MessageIndex) -> Option<&'a Activity> {
+    pub(crate) fn responding(self, response: MessageIndex) -> Option<&'a Activity> {
         let sent = self.sent(response);
         if let Some(request) = self.request_of(response)
             && let Some(arrival) = self.ends(request).take_while(|end| *end <= sent).last()
@@ -89,7 +93,7 @@ impl<'a> Source<'a> {
     }
 
     /// Whether a response only says that its request has been executed.
-    pub fn is_acknowledgement(self, response: MessageIndex) -> bool {
+    pub(crate) fn is_acknowledgement(self, response: MessageIndex) -> bool {
         let is_read = self.request_of(response).and_then(|request| self.access(request)).is_some_and(|it| it.is_read);
         match (self.component(self.message(response).name.from), self.result(response)) {
             (None, Some(Recorded::None)) => self.responding(response).is_none_or(|it| it.result.is_empty()),
@@ -112,7 +116,7 @@ impl<'a> Source<'a> {
         report.is_some_and(|report| report.is_ignored)
     }
 
-    pub fn handles_request(self, event: EventIndex) -> bool {
+    pub(crate) fn handles_request(self, event: EventIndex) -> bool {
         self.handled(event).is_some_and(|message| self.is_request(message))
     }
 
@@ -138,12 +142,12 @@ impl<'a> Source<'a> {
     }
 
     /// Whether one of them makes the property false. Without a failure, any field counts.
-    pub fn changes_quoted(self, change: &story::NodeChange) -> bool {
+    pub(crate) fn changes_quoted(self, change: &story::NodeChange) -> bool {
         self.changed_fields(change).any(|field| self.diagnosis.reason.is_none() || self.diagnosis.quotes(field))
     }
 
     /// The events that change a field, in order.
-    pub fn writes_to(self, place: &Place) -> impl Iterator<Item = EventIndex> {
+    pub(crate) fn writes_to(self, place: &Place) -> impl Iterator<Item = EventIndex> {
         let own = self.story.changes.iter().filter(|change| change.node.0 == place.node);
         own.filter(move |change| self.changed_fields(change).any(|field| field == place.field))
             .map(|change| change.event)

@@ -14,7 +14,7 @@ const STATEMENT_BYTES_MIN: usize = 40;
 
 impl<'a> Source<'a> {
     /// A message without what goes without saying.
-    pub fn brief_label(self, message: MessageIndex, label: Text) -> Text {
+    pub(crate) fn brief_label(self, message: MessageIndex, label: Text) -> Text {
         if let Some(reason) = self.failure_reason(message) {
             return literal(format!("Failed: {reason}"));
         }
@@ -29,7 +29,7 @@ impl<'a> Source<'a> {
     }
 
     /// Why a handler of the program has failed. Which of its own calls has timed out is in the rows.
-    pub fn failure_reason(self, response: MessageIndex) -> Option<String> {
+    pub(crate) fn failure_reason(self, response: MessageIndex) -> Option<String> {
         if self.is(self.message(response).name.from, Component::Database) {
             return None;
         }
@@ -72,7 +72,7 @@ impl<'a> Source<'a> {
     }
 
     /// A response with the names that its handler has for its values.
-    pub fn named_result(self, response: MessageIndex) -> Option<Text> {
+    pub(crate) fn named_result(self, response: MessageIndex) -> Option<Text> {
         let sent = self.sent(response);
         let activity = self.responding(response).filter(|it| it.task().is_some() && self.has_own_labels())?;
         let is_only = self.sent_in(sent..sent + 1).filter(|it| !self.is_request(*it)).eq([response]);
@@ -84,7 +84,7 @@ impl<'a> Source<'a> {
     }
 
     /// "Job 2 keeps sending acquire() for 8 s", if a fold only repeats one or two calls.
-    pub fn repeated_call(self, requests: &[MessageIndex], lasts: Option<Span>) -> Option<Text> {
+    pub(crate) fn repeated_call(self, requests: &[MessageIndex], lasts: Option<Span>) -> Option<Text> {
         let [first, _, ..] = *requests else { return None };
         let second = requests.iter().copied().find(|it| self.method(*it) != self.method(first));
         let kinds = [first].into_iter().chain(second);
@@ -117,7 +117,7 @@ impl<'a> Source<'a> {
     }
 
     /// The beginning of a long statement that an earlier row has in full.
-    pub fn recalled(self, label: Text) -> Text {
+    pub(crate) fn recalled(self, label: Text) -> Text {
         let end = [" (", " SET ", " WHERE "].iter().filter_map(|clause| label.en.find(clause)).min();
         match end {
             Some(end) if label.en.len() >= STATEMENT_BYTES_MIN => literal(format!("{} …", &label.en[..end])),
@@ -126,7 +126,7 @@ impl<'a> Source<'a> {
     }
 
     /// The method or the SQL command of a program's message, as its row has it.
-    pub fn call_name(self, message: MessageIndex) -> String {
+    pub(crate) fn call_name(self, message: MessageIndex) -> String {
         let label = self.full_label(self.request_of(message).unwrap_or(message));
 
         match label.en.split([' ', '(']).next() {
@@ -136,7 +136,7 @@ impl<'a> Source<'a> {
     }
 
     /// "charge()" or "COMMIT", which no sentence can mistake for one of its own words.
-    pub fn call_noun(self, message: MessageIndex) -> String {
+    pub(crate) fn call_noun(self, message: MessageIndex) -> String {
         let name = self.call_name(message);
         if name.contains(char::is_lowercase) && name != UPSERT { name + "()" } else { name }
     }

@@ -89,7 +89,7 @@ impl<'a> Source<'a> {
     }
 
     /// The most important field that a node has lost, if this event restarts it.
-    pub fn loss_note(self, event: EventIndex) -> Option<Text> {
+    pub(crate) fn loss_note(self, event: EventIndex) -> Option<Text> {
         self.words()?.loss(&self.main_loss(event)?.changes)
     }
 
@@ -110,7 +110,7 @@ impl<'a> Source<'a> {
     }
 
     /// The calls with which nodes begin after a crash that has lost a field.
-    pub fn recovery_calls(self) -> impl Iterator<Item = MessageIndex> {
+    pub(crate) fn recovery_calls(self) -> impl Iterator<Item = MessageIndex> {
         self.diagnosis.losses.iter().filter_map(move |loss| {
             let first = self.sent_in(loss.crash..self.last).find(|it| self.message(*it).name.from == loss.node);
             first.filter(|it| self.parent(*it).is_none())

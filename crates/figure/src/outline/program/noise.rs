@@ -11,7 +11,7 @@ const NEAR_EVENTS: EventIndex = 300;
 
 impl Source<'_> {
     /// Whether a wave is so early in a long run that its effects are not worth a replay.
-    pub fn is_distant(self, wave: &Wave) -> bool {
+    pub(crate) fn is_distant(self, wave: &Wave) -> bool {
         self.run.len() > EVENTS_MAX && self.sent(wave.exchanges[0].request) + NEAR_EVENTS < self.decisive
     }
 
@@ -33,7 +33,7 @@ impl Source<'_> {
     }
 
     /// Whether a program's failure does not depend on a wave, and no fault hits it.
-    pub fn is_unrelated(self, wave: &Wave) -> bool {
+    pub(crate) fn is_unrelated(self, wave: &Wave) -> bool {
         if !self.is_own_program() {
             return false;
         }
@@ -56,7 +56,7 @@ impl Source<'_> {
     }
 
     /// Whether a wave changes nothing and leads to nothing, and its sender tries again before the failure.
-    pub fn is_poll(self, traffic: &Traffic, wave: &Wave) -> bool {
+    pub(crate) fn is_poll(self, traffic: &Traffic, wave: &Wave) -> bool {
         self.recurs(wave.exchanges[0].request, self.last + 1) && wave.messages().all(|it| self.is_inert(traffic, it))
     }
 
@@ -70,14 +70,14 @@ impl Source<'_> {
     }
 
     /// Whether a failing program calls the same method of the same node again before an event.
-    pub fn recurs(self, request: MessageIndex, end: EventIndex) -> bool {
+    pub(crate) fn recurs(self, request: MessageIndex, end: EventIndex) -> bool {
         let call = route(self.message(request));
         let mut later = self.sent_in(self.sent(request) + 1..end);
         self.violation().is_some() && later.any(|it| route(self.message(it)) == call)
     }
 
     /// Whether a timer deserves a row. The row of a request names what its sender assigns with it.
-    pub fn is_notable_timer(self, event: EventIndex) -> bool {
+    pub(crate) fn is_notable_timer(self, event: EventIndex) -> bool {
         if let Some(request) = self.timed_out(event)
             && !self.is_in_slice(event)
         {

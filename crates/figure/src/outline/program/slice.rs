@@ -165,7 +165,7 @@ impl<'a> Needs<'a> {
 
 impl Source<'_> {
     /// Whether a failure may depend on an event.
-    pub fn is_in_slice(self, event: EventIndex) -> bool {
+    pub(crate) fn is_in_slice(self, event: EventIndex) -> bool {
         let slice = &self.diagnosis.slice;
         slice.is_empty() || slice.get(self.trigger_at_node(event) as usize) == Some(&true)
     }

@@ -8,7 +8,7 @@ use faultline_sim::trace::{EventIndex, MessageIndex};
 
 impl Source<'_> {
     /// A liveness failure settles with a last change, but what the caller makes of the response may be its cause.
-    pub fn end_of_last_exchange(self) -> EventIndex {
+    pub(crate) fn end_of_last_exchange(self) -> EventIndex {
         if let Some(request) = self.handled(self.last)
             && self.violation() != self.invariant_violation()
             && let Some(response) = self.response_to(request)

@@ -10,7 +10,7 @@ use faultline_text::{Text, say};
 
 impl Source<'_> {
     /// "charge() times out after 1 s".
-    pub fn timer_label(self, event: EventIndex) -> Option<Text> {
+    pub(crate) fn timer_label(self, event: EventIndex) -> Option<Text> {
         let wait = self.at(event).since(self.at(self.timer_set(event)?));
         let node = self.node_of(event)?;
         let wakeup = self.activity(event).and_then(|activity| activity.wakeup.as_ref());
@@ -61,7 +61,7 @@ impl Source<'_> {
     }
 
     /// Whether a task sleeps for a named constant between two different calls, as if that made the second one safe.
-    pub fn is_deliberate_wait(self, event: EventIndex) -> bool {
+    pub(crate) fn is_deliberate_wait(self, event: EventIndex) -> bool {
         let is_named = self.activity(event).and_then(|it| it.wakeup.as_ref()?.subject.as_ref()).is_some();
         if !is_named || self.is_timeout(event) || !self.is_in_slice(event) {
             return false;
@@ -83,7 +83,7 @@ impl Source<'_> {
     }
 
     /// "Sets its version to 2", if that is all that a start or the end of a nameless sleep shows. It then needs no tag.
-    pub fn local_update(self, event: EventIndex) -> Option<Text> {
+    pub(crate) fn local_update(self, event: EventIndex) -> Option<Text> {
         let is_nameless = match &self.activity(event)?.wakeup {
             Some(wakeup) => wakeup.method.is_none() && wakeup.subject.is_none() && !self.is_timeout(event),
             None => self.kind(event) == StepKind::Start,

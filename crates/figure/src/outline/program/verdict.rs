@@ -35,7 +35,7 @@ impl Source<'_> {
     }
 
     /// The sentences under it. `None` if nothing is known beyond what the property's monitor reports.
-    pub fn program_reason(self) -> Option<Vec<Text>> {
+    pub(crate) fn program_reason(self) -> Option<Vec<Text>> {
         let sentence = self.reason_sentence(self.diagnosis.reason.as_ref()?);
         let omission = self.diagnosis.omission.map(|call| self.omission_sentence(call));
         Some(sentence.into_iter().chain(omission).collect())

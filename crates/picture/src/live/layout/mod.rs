@@ -166,7 +166,7 @@ impl Slot {
     }
 
     /// The ends of the straight link to another, one inside each.
-    pub fn link_to(&self, other: &Slot) -> [Point; 2] {
+    pub(crate) fn link_to(&self, other: &Slot) -> [Point; 2] {
         let [mut from, mut to] = [self.centre, other.centre];
         if let (Shape::Card(_), Shape::Card(_)) = (self.shape, other.shape) {
             let [one, two] = [self.body(), other.body()];

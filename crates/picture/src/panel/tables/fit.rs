@@ -57,7 +57,7 @@ impl<'a> Shown<'a> {
     }
 
     /// Each lane's lock on the gap before this position.
-    pub fn gap_locks(&self, position: usize) -> Vec<Option<LockMark>> {
+    pub(crate) fn gap_locks(&self, position: usize) -> Vec<Option<LockMark>> {
         match self.index.records.get(position) {
             Some(record) => record.claims.iter().map(|claim| claim.gap).collect(),
             None => self.index.end.clone().unwrap_or_default(),

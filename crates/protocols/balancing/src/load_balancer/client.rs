@@ -59,7 +59,7 @@ impl Client {
     }
 
     /// The first request that the balancer failed; it is not retried.
-    pub fn first_failed(&self) -> Option<u32> {
+    pub(crate) fn first_failed(&self) -> Option<u32> {
         self.failed.first().copied()
     }
 

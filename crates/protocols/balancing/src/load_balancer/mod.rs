@@ -16,7 +16,7 @@
 //! and `outlier_detection_impl.cc`. · Dubbo, *Load balancing* and *Cluster fault tolerance*. ·
 //! M. Mitzenmacher, *How Useful Is Old Information?*, 2000 (stale views).
 
-pub mod balancer;
+pub(crate) mod balancer;
 mod cards;
 mod charting;
 pub mod client;
@@ -29,12 +29,12 @@ mod operations;
 mod panels;
 mod picks;
 pub mod properties;
-pub mod provider;
+pub(crate) mod provider;
 mod ring_sandbox;
 #[cfg(test)]
 mod sandbox_tests;
-pub mod seen;
-pub mod settings;
+pub(crate) mod seen;
+pub(crate) mod settings;
 mod words;
 
 use balancer::Balancer;

@@ -79,7 +79,7 @@ pub mod property {
 }
 
 /// All properties, in display order.
-pub static PROPERTIES: &[Property] = &[
+pub(crate) static PROPERTIES: &[Property] = &[
     property::EXACT_CYCLES.watched(exact_cycles),
     property::KEYS_STAY.watched(keys_stay),
     property::BOUNDED.watched(bounded),

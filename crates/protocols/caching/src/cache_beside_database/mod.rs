@@ -16,26 +16,26 @@
 //! **Sources.** R. Nishtala et al., *Scaling Memcache at Facebook*, NSDI 2013. · memcached, `doc/protocol.txt`. ·
 //! Redis, *Client-side caching reference*.
 
-pub mod cache;
+pub(crate) mod cache;
 mod cards;
 pub mod comparison;
-pub mod database;
-pub mod follower;
+pub(crate) mod database;
+pub(crate) mod follower;
 mod labels;
 mod measures;
-pub mod message;
+pub(crate) mod message;
 mod narration;
 mod observer;
 mod operations;
 mod panels;
 pub mod properties;
-pub mod reader;
-pub mod settings;
+pub(crate) mod reader;
+pub(crate) mod settings;
 pub mod strategy;
 #[cfg(test)]
 mod tests;
 mod words;
-pub mod writer;
+pub(crate) mod writer;
 
 use cache::Cache;
 use database::Database;

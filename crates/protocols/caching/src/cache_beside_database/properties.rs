@@ -42,7 +42,7 @@ pub mod property {
         .source("a cache should hold only values that the database has committed");
 }
 
-pub static PROPERTIES: &[Property] = &[
+pub(crate) static PROPERTIES: &[Property] = &[
     property::AGREES.watched(|| watching(Agreement::default(), agrees)),
     property::BOUNDED.watched(|| watching(Times::new(), bounded)),
     property::OWN_WRITE.watched(|| watching((), own_write)),

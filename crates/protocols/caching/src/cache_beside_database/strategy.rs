@@ -60,17 +60,17 @@ impl Strategy {
     }
 
     /// Whether the cache accepts only versions newer than the one that it holds.
-    pub fn has_versions(self) -> bool {
+    pub(crate) fn has_versions(self) -> bool {
         matches!(self, Strategy::VersionDelete | Strategy::VersionSet | Strategy::LogSet)
     }
 
-    pub fn follows_log(self) -> bool {
+    pub(crate) fn follows_log(self) -> bool {
         matches!(self, Strategy::LogDelete | Strategy::LogSet)
     }
 }
 
 /// The strategy's steps, adjusted for the remote marker and the selected mistake.
-pub fn recipe(settings: &Settings) -> Vec<Step> {
+pub(crate) fn recipe(settings: &Settings) -> Vec<Step> {
     let mut steps = settings.strategy.steps().to_vec();
     if let [Step::Commit, _, Step::Answer] = steps[..] {
         match settings.mistake {

@@ -22,23 +22,23 @@
 //! *Space/Time Trade-offs in Hash Coding with Allowable Errors*, 1970. · N. Bronson et al., *Metastable Failures in
 //! Distributed Systems*, 2021. · Go, `x/sync/singleflight`. · Redis, `redis.conf`.
 
-pub mod bloom;
-pub mod cache;
+pub(crate) mod bloom;
+pub(crate) mod cache;
 mod cards;
 mod charting;
 pub mod client;
-pub mod closed_forms;
-pub mod database;
-pub mod instance;
+pub(crate) mod closed_forms;
+pub(crate) mod database;
+pub(crate) mod instance;
 mod labels;
 mod measures;
-pub mod message;
+pub(crate) mod message;
 mod meter;
 mod narration;
 mod operations;
 mod panels;
 pub mod properties;
-pub mod settings;
+pub(crate) mod settings;
 #[cfg(test)]
 mod tests;
 mod words;

@@ -59,7 +59,7 @@ pub mod property {
     .source("Bronson 2021: a metastable failure persists after its trigger is removed");
 }
 
-pub static PROPERTIES: &[Property] = &[
+pub(crate) static PROPERTIES: &[Property] = &[
     property::DATABASE_COPES.watched(|| watching(VecDeque::new(), database_copes)),
     property::ONE_LOAD.watched(|| watching((), one_load)),
     property::ONE_PER_PROCESS.watched(|| watching((), one_per_process)),

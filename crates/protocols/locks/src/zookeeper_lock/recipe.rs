@@ -14,8 +14,6 @@ use faultline_protocol::prelude::*;
 
 /// A message of this protocol.
 pub type Message = message::Message<Queueing>;
-/// Client timers. The recipe adds only those of the client library.
-pub type Timer = message::Timer<Queueing>;
 
 /// Time allowed for the initial election before clients start.
 const ELECTION: Span = Span::seconds(1);

@@ -1,4 +1,4 @@
 //! Components that only the replication protocols share.
 
-pub mod causality;
+pub(crate) mod causality;
 pub mod register;

@@ -53,7 +53,7 @@ pub(super) fn measures(run: &Finished) -> Vec<Measure> {
 }
 
 /// The values of the acknowledged writes that the latest primary does not have.
-pub fn lost(trace: &Trace) -> Vec<u32> {
+pub(crate) fn lost(trace: &Trace) -> Vec<u32> {
     let Some((term, inherited)) = latest_primary(trace) else { return Vec::new() };
     let lost = events::<Message>(&trace.steps, trace).into_iter().filter_map(|(step, event)| {
         let (StepKind::Deliver(done), Event::Ended(Verb::Write(value), Reply::Done)) = (step.kind, event) else {

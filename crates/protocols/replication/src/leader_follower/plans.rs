@@ -113,12 +113,3 @@ fn last_due(script: &[Planned]) -> Span {
         When::AtIfWriteTimedOut(_) => before,
     })
 }
-
-/// When the last request is due, if responses take no time.
-pub fn length(settings: &Settings) -> Span {
-    let lengths = (0..settings.clients.count()).map(|index| match plan(settings, index) {
-        Plan::Script(script) => last_due(&script),
-        Plan::Load(load) => load.interval.times(load.intervals.into()),
-    });
-    lengths.max().unwrap_or(Span::ZERO)
-}

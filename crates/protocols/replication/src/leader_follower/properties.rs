@@ -9,7 +9,7 @@ use faultline_protocol::prelude::*;
 use faultline_sim::sorted::{SortedMap, SortedSet};
 
 pub mod property {
-    pub use crate::components::register::properties::{AVAILABLE, LINEARIZABLE, MONOTONIC_READS, READ_YOUR_WRITES};
+    pub use crate::components::register::properties::{LINEARIZABLE, MONOTONIC_READS};
     use faultline_protocol::prelude::*;
 
     pub const WRITES_KEPT: PropertySpec =
@@ -41,7 +41,7 @@ pub mod property {
             .source("every server applies the same log in the same order");
 }
 
-pub static PROPERTIES: &[Property] = &[
+pub(crate) static PROPERTIES: &[Property] = &[
     register::read_your_writes::<Message>(),
     register::monotonic_reads::<Message>(),
     property::WRITES_KEPT.watched(|| watching(Observed::default(), writes_kept)),

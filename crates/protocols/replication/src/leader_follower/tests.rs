@@ -4,6 +4,7 @@ use super::measures::lost;
 use super::message::Message;
 use super::properties::property::*;
 use crate::components::register::calls::{Call, Reply, calls};
+use crate::components::register::properties::READ_YOUR_WRITES;
 use crate::tests::scenario;
 use faultline_protocol::prelude::*;
 use faultline_scenario::run::Run;

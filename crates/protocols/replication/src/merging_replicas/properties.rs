@@ -66,7 +66,7 @@ pub mod property {
 }
 
 /// The properties, in the order in which the page lists them.
-pub const PROPERTIES: &[Property] = &[
+pub(crate) const PROPERTIES: &[Property] = &[
     property::NOTHING_LOST.watched(|| watching((), |(), view| check_replica(view, nothing_lost))),
     property::ADD_WINS.watched(|| watching((), |(), view| check_replica(view, add_wins))),
     property::STAYS_REMOVED.watched(|| watching((), |(), view| check_replica(view, stays_removed))),
@@ -78,7 +78,7 @@ pub const PROPERTIES: &[Property] = &[
 ];
 
 /// Whether the property applies to this object.
-pub fn concerns(property: &Property, object: Object) -> bool {
+pub(crate) fn concerns(property: &Property, object: Object) -> bool {
     match property.id {
         id if id == property::NOTHING_LOST.id => matches!(object, Object::List | Object::Name),
         id if id == property::ADD_WINS.id || id == property::STAYS_REMOVED.id => object == Object::List,

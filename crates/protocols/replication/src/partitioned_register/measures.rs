@@ -8,7 +8,7 @@ use faultline_sim::sorted::SortedMap;
 use faultline_sim::trace::Trace;
 
 /// The values of the acknowledged writes that no replica accounts for at the end of the run.
-pub fn lost(trace: &Trace) -> Vec<u32> {
+pub(crate) fn lost(trace: &Trace) -> Vec<u32> {
     let mut writes = Writes::default();
     let mut disks = SortedMap::<NodeId, Content>::new();
     for step in &trace.steps {

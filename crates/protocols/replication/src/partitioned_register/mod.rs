@@ -27,20 +27,20 @@
 //! Distributed Database System Design*, 2012.
 
 mod cards;
-pub mod leader;
-pub mod lease;
-pub mod local;
+pub(crate) mod leader;
+pub(crate) mod lease;
+pub(crate) mod local;
 mod lost_writes;
-pub mod majority;
-pub mod measures;
-pub mod message;
+pub(crate) mod majority;
+pub(crate) mod measures;
+pub(crate) mod message;
 mod narration;
 mod panels;
 mod plans;
 pub mod properties;
-pub mod replica;
+pub(crate) mod replica;
 mod replicator;
-pub mod settings;
+pub(crate) mod settings;
 #[cfg(test)]
 mod tests;
 mod words;

@@ -9,20 +9,20 @@ use crate::components::register::calls::listed;
 use crate::components::register::properties::{available, linearizable};
 use faultline_protocol::prelude::*;
 
-pub const CONVERGED: PropertySpec =
+pub(crate) const CONVERGED: PropertySpec =
     eventually("converged", "Convergence: live replicas eventually agree", "最终一致性：存活的副本最终收敛")
         .so_far("Replicas have not converged yet", "副本尚未收敛")
         .broken("Replicas did not converge", "副本没有收敛")
         .held("Replicas have converged", "副本已收敛")
         .source("eventual consistency; with quorums, only replicas that a later request repairs converge");
-pub const NOTHING_LOST: PropertySpec =
+pub(crate) const NOTHING_LOST: PropertySpec =
     eventually("nothing-lost", "No acknowledged write is lost", "已确认的写入不会丢失")
         .so_far("An acknowledged write is missing", "有已确认的写入缺失")
         .broken("An acknowledged write was lost", "已确认的写入丢失了")
         .held("No acknowledged write was lost", "已确认的写入均未丢失")
         .source("a value may be overwritten only by a write that saw it or overlapped it in time");
 
-pub static PROPERTIES: &[Property] = &[
+pub(crate) static PROPERTIES: &[Property] = &[
     linearizable::<Message>(),
     available::<Message>(),
     CONVERGED.watched(|| watching(Outstanding::default(), converged)),

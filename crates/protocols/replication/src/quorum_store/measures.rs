@@ -34,7 +34,7 @@ pub(super) fn published(settings: &Settings) -> Option<Measure> {
 }
 
 /// The values of the acknowledged writes that the run has lost: see [`Losses`].
-pub fn lost(trace: &Trace) -> Vec<u32> {
+pub(crate) fn lost(trace: &Trace) -> Vec<u32> {
     let mut last = SortedMap::new();
     let clients_overwrite = events::<Message>(&trace.steps, trace).into_iter().any(|(step, event)| match event {
         Event::Called(verb) => last.insert(step.node, verb) != Some(Verb::Read) && verb != Verb::Read,

@@ -19,19 +19,19 @@
 
 mod anomalies;
 mod cards;
-pub mod delays;
-pub mod disk;
-pub mod measures;
-pub mod message;
+pub(crate) mod delays;
+pub(crate) mod disk;
+pub(crate) mod measures;
+pub(crate) mod message;
 mod narration;
 mod panels;
-pub mod plans;
+pub(crate) mod plans;
 pub mod properties;
-pub mod server;
-pub mod settings;
+pub(crate) mod server;
+pub(crate) mod settings;
 #[cfg(test)]
 mod tests;
-pub mod versions;
+pub(crate) mod versions;
 mod words;
 
 use crate::components::register::operations::{SERVER, read, write};

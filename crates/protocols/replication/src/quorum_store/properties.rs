@@ -46,7 +46,7 @@ pub mod property {
             .source("Cassandra hints: replayed when the replica is back, or dropped on expiry");
 }
 
-pub static PROPERTIES: &[Property] = &[
+pub(crate) static PROPERTIES: &[Property] = &[
     property::FRESH.watched(|| watching(Freshness::default(), fresh)),
     linearizable::<Message>(),
     property::KEPT.watched(|| watching(Default::default(), kept)),

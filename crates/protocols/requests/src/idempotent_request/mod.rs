@@ -22,19 +22,19 @@
 
 mod cards;
 pub mod client;
-pub mod instance;
+pub(crate) mod instance;
 mod labels;
 mod measures;
-pub mod message;
+pub(crate) mod message;
 mod narration;
 mod operations;
 mod panels;
 pub mod properties;
-pub mod provider;
+pub(crate) mod provider;
 mod redis_value;
-pub mod settings;
+pub(crate) mod settings;
 pub mod strategy;
-pub mod tables;
+pub(crate) mod tables;
 #[cfg(test)]
 mod tests;
 mod words;

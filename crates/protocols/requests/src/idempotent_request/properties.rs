@@ -54,7 +54,7 @@ pub mod property {
             .source("a customer who sees “not paid” pays again or leaves");
 }
 
-pub static PROPERTIES: &[Property] = &[
+pub(crate) static PROPERTIES: &[Property] = &[
     property::ONCE.watched(|| watching((), charged_once)),
     property::PAID_IS_TRUE.watched(|| watching(Default::default(), confirmed_is_charged)),
     property::NOT_LOCKED_OUT.watched(|| watching(Outstanding::default(), not_locked_out)),
@@ -65,13 +65,13 @@ pub static PROPERTIES: &[Property] = &[
 ];
 
 /// The durable charges on a node.
-pub fn charges_at<'a>(view: &View<'a>, node: NodeId) -> impl Iterator<Item = Receipt> + use<'a> {
+pub(crate) fn charges_at<'a>(view: &View<'a>, node: NodeId) -> impl Iterator<Item = Receipt> + use<'a> {
     let in_database = view.node::<Store>(node).into_iter().flat_map(|(_, log)| tables::charges(log));
     let at_provider = view.node::<Provider>(node).into_iter().flat_map(|(_, ledger)| &ledger.0);
     in_database.chain(at_provider.map(|booking| booking.receipt))
 }
 
-pub fn times_charged(view: &View, customer: u8) -> usize {
+pub(crate) fn times_charged(view: &View, customer: u8) -> usize {
     view.nodes().flat_map(|node| charges_at(view, node)).filter(|charge| charge.customer == customer).count()
 }
 

@@ -61,15 +61,15 @@ impl Strategy {
         }
     }
 
-    pub fn has_tokens(self) -> bool {
+    pub(crate) fn has_tokens(self) -> bool {
         self.steps().contains(&Step::DeleteToken)
     }
 
-    pub fn claims_in_redis(self) -> bool {
+    pub(crate) fn claims_in_redis(self) -> bool {
         self.steps().contains(&Step::ClaimInRedis)
     }
 
-    pub fn calls_provider(self) -> bool {
+    pub(crate) fn calls_provider(self) -> bool {
         self.steps().contains(&Step::CallProvider)
     }
 }

@@ -20,17 +20,17 @@
 
 mod cards;
 pub mod client;
-pub mod instance;
+pub(crate) mod instance;
 mod labels;
 mod measures;
-pub mod message;
+pub(crate) mod message;
 mod narration;
 mod operations;
 mod panels;
 pub mod properties;
-pub mod router;
-pub mod settings;
-pub mod tables;
+pub(crate) mod router;
+pub(crate) mod settings;
+pub(crate) mod tables;
 #[cfg(test)]
 mod tests;
 mod words;

@@ -42,7 +42,7 @@ pub mod property {
             .source("steps of different orders do not depend on each other");
 }
 
-pub static PROPERTIES: &[Property] = &[
+pub(crate) static PROPERTIES: &[Property] = &[
     property::IN_ORDER.watched(|| watching(Default::default(), in_order)),
     property::ONE_AT_A_TIME.watched(|| watching(SortedMap::new(), one_at_a_time)),
     property::ALL_APPLIED.watched(|| watching(Progress::default(), all_applied)),

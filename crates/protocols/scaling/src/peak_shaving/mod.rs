@@ -21,22 +21,22 @@
 //! (M/M/1/K). · B. Maurer, *Fail at Scale*, 2015 (adaptive LIFO). · RabbitMQ, *Queue Length Limit*. · Redis, *Scripting
 //! with Lua*.
 
-pub mod broker;
-pub mod buyers;
+pub(crate) mod broker;
+pub(crate) mod buyers;
 mod cards;
 mod charting;
 mod closed_forms;
 pub mod comparison;
-pub mod database;
-pub mod gate;
-pub mod message;
+pub(crate) mod database;
+pub(crate) mod gate;
+pub(crate) mod message;
 mod narration;
 mod operations;
 mod panels;
 pub mod properties;
 pub mod redis;
-pub mod settings;
-pub mod tables;
+pub(crate) mod settings;
+pub(crate) mod tables;
 #[cfg(test)]
 mod tests;
 mod words;

@@ -79,7 +79,7 @@ pub mod property {
             .source("the buckets together are one stock");
 }
 
-pub static PROPERTIES: &[Property] = &[
+pub(crate) static PROPERTIES: &[Property] = &[
     property::NOT_OVERSOLD.watched(|| watching((), not_oversold)),
     property::ONE_EACH.watched(|| watching(0, one_each)),
     property::BOUGHT_IS_TRUE.watched(|| watching(Default::default(), bought_is_true)),

@@ -6,7 +6,7 @@ use faultline_protocol::prelude::*;
 use std::collections::BTreeMap;
 
 /// The custom fault that promotes the replica.
-pub const FAIL_OVER: &str = "failover";
+pub(crate) const FAIL_OVER: &str = "failover";
 
 #[derive(Clone, Serialize)]
 pub struct Redis {

@@ -56,7 +56,7 @@ pub mod property {
         .source("a unique index covers only its own shard");
 }
 
-pub static PROPERTIES: &[Property] = &[
+pub(crate) static PROPERTIES: &[Property] = &[
     property::ROWS_INTACT.watched(|| watching(Default::default(), rows_intact)),
     property::STAYS_DELETED.watched(|| watching(Default::default(), stays_deleted)),
     property::ONE_WRITER.watched(|| watching(Commits::default(), one_writer)),

@@ -19,22 +19,22 @@
 //! **Sources.** Elasticsearch: *Reading and writing documents*, *Delete API*, *The refresh parameter*, *Translog*;
 //! `VersionType.java`. · Debezium, *Outbox Event Router*.
 
-pub mod application;
+pub(crate) mod application;
 mod cards;
-pub mod follower;
-pub mod index;
+pub(crate) mod follower;
+pub(crate) mod index;
 mod labels;
-pub mod master;
+pub(crate) mod master;
 mod measures;
-pub mod message;
+pub(crate) mod message;
 mod narration;
 mod operations;
 mod panels;
-pub mod plans;
+pub(crate) mod plans;
 pub mod properties;
-pub mod settings;
-pub mod shard;
-pub mod tables;
+pub(crate) mod settings;
+pub(crate) mod shard;
+pub(crate) mod tables;
 #[cfg(test)]
 mod tests;
 mod words;

@@ -65,7 +65,7 @@ pub mod property {
     .source("not guaranteed: the Elasticsearch replication model documents dirty reads on an isolated primary");
 }
 
-pub static PROPERTIES: &[Property] = &[
+pub(crate) static PROPERTIES: &[Property] = &[
     property::AGREES.watched(|| watching(Default::default(), agrees)),
     property::STAYS_DELETED.watched(|| watching(Default::default(), stays_deleted)),
     property::FRESH.watched(|| watching(Default::default(), fresh)),
@@ -114,7 +114,7 @@ pub fn history(view: &View, settings: &Settings) -> Vec<Products> {
 }
 
 /// The master's current cluster state.
-pub fn routing(view: &View, settings: &Settings) -> Routing {
+pub(crate) fn routing(view: &View, settings: &Settings) -> Routing {
     let master = (settings.replicas > 0).then(|| view.node::<Master>(settings.master())).flatten();
     master.map_or(Routing::initial(settings), |(_, disk)| Routing::decided(settings, disk))
 }

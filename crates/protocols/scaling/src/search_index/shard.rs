@@ -27,6 +27,7 @@ pub enum Body {
 
 /// The precondition of a write.
 #[derive(Clone, Copy, Debug, Serialize)]
+#[cfg_attr(not(test), expect(dead_code, reason = "the reference vectors use two more of them than the protocol"))]
 pub enum Condition {
     /// Unconditional: the index increments its internal version.
     None,

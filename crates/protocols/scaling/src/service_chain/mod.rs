@@ -23,20 +23,20 @@
 
 mod cards;
 mod charting;
-pub mod guards;
+pub(crate) mod guards;
 mod measures;
-pub mod message;
+pub(crate) mod message;
 mod narration;
 mod operations;
 mod panels;
 pub mod properties;
 pub mod service;
-pub mod settings;
-pub mod store;
+pub(crate) mod settings;
+pub(crate) mod store;
 #[cfg(test)]
 mod tests;
 mod timer_queue;
-pub mod users;
+pub(crate) mod users;
 mod words;
 mod worker_limit;
 

@@ -70,7 +70,7 @@ pub mod property {
             .source("Resilience4j: an open breaker goes half-open after waitDurationInOpenState");
 }
 
-pub static PROPERTIES: &[Property] = &[
+pub(crate) static PROPERTIES: &[Property] = &[
     property::FEW_CALLS.watched(|| watching(CallCount::default(), few_calls)),
     property::NO_WASTE.watched(|| watching(BTreeMap::new(), no_waste)),
     property::RECOVERS.watched(|| watching(Outstanding::default(), recovers)),
@@ -85,7 +85,7 @@ pub static PROPERTIES: &[Property] = &[
 const GOODPUT_CALLS: u32 = 20;
 
 /// The one of four user-facing properties that applies under these settings.
-pub fn owed_to_users(settings: &Settings) -> PropertySpec {
+pub(crate) fn owed_to_users(settings: &Settings) -> PropertySpec {
     if settings.second_path != SecondPath::None {
         property::CONTAINED
     } else if !settings.is_load() || settings.errors > 0 {

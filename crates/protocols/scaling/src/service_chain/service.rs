@@ -237,17 +237,17 @@ impl Service {
     }
 
     /// Whether a job is backing off after this attempt.
-    pub fn backs_off(&self, request_id: CallId) -> bool {
+    pub(crate) fn backs_off(&self, request_id: CallId) -> bool {
         self.backing_off.get(request_id).is_some()
     }
 
     /// The breaker that this request's calls must pass.
-    pub fn breaker(&self, click: u32) -> &Breaker {
+    pub(crate) fn breaker(&self, click: u32) -> &Breaker {
         &self.breakers[self.breaker_of(click)]
     }
 
     /// Whether a breaker blocks its calls to that node. Requests 1 and 2 represent the two paths.
-    pub fn shuns(&self, node: NodeId) -> bool {
+    pub(crate) fn shuns(&self, node: NodeId) -> bool {
         [1, 2].into_iter().any(|click| self.settings.callee(self.me, click) == node && !self.breaker(click).is_closed())
     }
 }

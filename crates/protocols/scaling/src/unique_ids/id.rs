@@ -37,7 +37,7 @@ impl Id {
     }
 
     /// The ID as JavaScript prints it after parsing it as a number. UUIDs are strings, so they are unchanged.
-    pub fn through_javascript(self) -> Id {
+    pub(crate) fn through_javascript(self) -> Id {
         match self {
             Id::Counted(value) => Id::Counted(printed_as_double(value)),
             Id::Snowflake(value) => Id::Snowflake(printed_as_double(value)),

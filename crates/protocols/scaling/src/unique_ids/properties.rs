@@ -59,7 +59,7 @@ pub mod property {
         .source("customers see their order numbers, and so does a competitor who orders");
 }
 
-pub static PROPERTIES: &[Property] = &[
+pub(crate) static PROPERTIES: &[Property] = &[
     property::UNIQUE.watched(|| watching(BTreeMap::new(), unique)),
     property::GROWING.watched(|| watching(SortedMap::new(), growing)),
     property::ORDERED.watched(|| watching(None, ordered)),
@@ -196,7 +196,7 @@ fn exact(_: &mut (), view: &View) -> MonitorOutput {
 }
 
 /// The difference between the competitor's two IDs and the true order count, once all orders have IDs.
-pub fn competitors_guess(client: &Client) -> Option<(u128, u32)> {
+pub(crate) fn competitors_guess(client: &Client) -> Option<(u128, u32)> {
     let first = client.first?.value();
     let last = client.latest?.value();
     let is_over = client.settings.has_competitor && client.received == client.settings.requests;

@@ -16,7 +16,7 @@ use faultline_sim::trace::{LocalIndex, Message, StepKind, Trace};
 const SCHEME: Scheme = Scheme { result: "global_commit-reply", commit: Commit::Atomic, consistency: &[] };
 
 /// The measures of every transaction scheme, with the values that only this program's fields can tell.
-pub fn measures(run: &Finished) -> Vec<Measure> {
+pub(crate) fn measures(run: &Finished) -> Vec<Measure> {
     let History { transactions, locks, beginning } = History::read(run.trace, run.topology, run.faults);
     // The TM never uses the XID of a duplicated or unanswered GlobalBegin.
     let orders = || transactions.values().filter(|transaction| transaction.calls > 0);

@@ -21,9 +21,9 @@
 mod cards;
 pub mod message;
 mod narration;
-pub mod notifier;
+pub(crate) mod notifier;
 pub mod properties;
-pub mod receiver;
+pub(crate) mod receiver;
 pub mod schedule;
 pub mod sender;
 pub mod settings;

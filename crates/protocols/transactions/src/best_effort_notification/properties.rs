@@ -12,7 +12,7 @@ use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedMap;
 
 /// Retries follow the schedule.
-pub const SCHEDULE: PropertySpec = always(
+pub(crate) const SCHEDULE: PropertySpec = always(
     "keeps-to-its-schedule",
     "No retry is sent too early or beyond the attempt limit",
     "重试不提前发出，次数不超过上限",
@@ -21,7 +21,7 @@ pub const SCHEDULE: PropertySpec = always(
 .broken("Retried too soon or too often", "重试过早或次数过多")
 .held("Every attempt followed the schedule", "通知均按规定时间发送")
 .source("WeChat Pay, Payment notification 支付通知; Alipay, Asynchronous notification 异步通知");
-pub const TOLD_OR_GIVEN_UP: PropertySpec = eventually(
+pub(crate) const TOLD_OR_GIVEN_UP: PropertySpec = eventually(
     "told-or-given-up",
     "Eventually every notification is confirmed or recorded as abandoned",
     "每个订单的通知最终都会被接收方确认，或被标记为已放弃",
@@ -32,7 +32,7 @@ pub const TOLD_OR_GIVEN_UP: PropertySpec = eventually(
 .source("WeChat Pay, Payment notification 支付通知: no notification is certain to succeed");
 
 /// All properties.
-pub static PROPERTIES: [Property; 8] = [
+pub(crate) static PROPERTIES: [Property; 8] = [
     eventual::no_effect_twice::<BestEffortNotification>(),
     messaging::committed_first::<BestEffortNotification>(),
     messaging::in_hands::<BestEffortNotification>(),

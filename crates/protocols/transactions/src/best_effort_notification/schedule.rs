@@ -73,7 +73,7 @@ impl Schedule {
     }
 
     /// Whether status 200 counts as success regardless of the body.
-    pub fn looks_at_the_status_only(self) -> bool {
+    pub(crate) fn looks_at_the_status_only(self) -> bool {
         self == Schedule::WeChatPay
     }
 

@@ -40,15 +40,15 @@ impl Orders {
         self.committed.iter().map(|(transaction, order)| Event { transaction: *transaction, order: *order })
     }
 
-    pub fn to_hand_over(&self) -> impl Iterator<Item = Transaction> + '_ {
+    pub(crate) fn to_hand_over(&self) -> impl Iterator<Item = Transaction> + '_ {
         self.to_hand_over.iter().copied()
     }
 
-    pub fn must_hand_over(&self, transaction: Transaction) -> bool {
+    pub(crate) fn must_hand_over(&self, transaction: Transaction) -> bool {
         self.to_hand_over.contains(&transaction)
     }
 
-    pub fn has_rejections(&self) -> bool {
+    pub(crate) fn has_rejections(&self) -> bool {
         !self.rejected.is_empty()
     }
 
@@ -83,7 +83,7 @@ pub struct Sender {
 }
 
 impl Sender {
-    pub fn volatile_state(&self) -> &VolatileState<Orders> {
+    pub(crate) fn volatile_state(&self) -> &VolatileState<Orders> {
         &self.volatile
     }
 

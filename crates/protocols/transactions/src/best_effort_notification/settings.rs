@@ -10,15 +10,15 @@ use faultline_components::broker::{self, Flush, Retry, Subscription};
 use faultline_protocol::prelude::*;
 
 /// The sender with its database.
-pub const SENDER_NODE: NodeId = NodeId(1);
+pub(crate) const SENDER_NODE: NodeId = NodeId(1);
 /// The broker between the sender and the notifier.
-pub const BROKER: NodeId = NodeId(2);
-pub const NOTIFIER: NodeId = NodeId(3);
-pub const RECEIVER_NODE: NodeId = NodeId(4);
+pub(crate) const BROKER: NodeId = NodeId(2);
+pub(crate) const NOTIFIER: NodeId = NodeId(3);
+pub(crate) const RECEIVER_NODE: NodeId = NodeId(4);
 /// The only topic.
-pub const TOPIC: broker::Topic = 0;
+pub(crate) const TOPIC: broker::Topic = 0;
 /// The sender's publish timeout (RocketMQ: `sendMsgTimeout`).
-pub const PUBLISH_RETRY: Span = Span::seconds(3);
+pub(crate) const PUBLISH_RETRY: Span = Span::seconds(3);
 /// The broker's redelivery timeout (Amazon SQS: visibility timeout).
 const REDELIVER: Span = Span::seconds(30);
 
@@ -122,12 +122,12 @@ pub enum Mistake {
 
 impl Settings {
     /// The business model.
-    pub fn business(&self) -> Business {
+    pub(crate) fn business(&self) -> Business {
         messaging::business(self.rows, self.orders, self.refuse).sandboxed_if(self.is_sandbox, self.stock)
     }
 
     /// Whether the notifier accepts the receiver's status 200 response as success.
-    pub fn confirms(&self) -> bool {
+    pub(crate) fn confirms(&self) -> bool {
         self.says_success || self.schedule.looks_at_the_status_only()
     }
 

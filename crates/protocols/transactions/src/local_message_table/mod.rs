@@ -23,9 +23,9 @@
 mod cards;
 pub mod message;
 mod narration;
-pub mod outbox;
+pub(crate) mod outbox;
 pub mod properties;
-pub mod relay;
+pub(crate) mod relay;
 pub mod sender;
 pub mod settings;
 #[cfg(test)]

@@ -11,7 +11,7 @@ use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedMap;
 
 /// Per-product ordering.
-pub const IN_ORDER: PropertySpec = always(
+pub(crate) const IN_ORDER: PropertySpec = always(
     "in-order-for-each-product",
     "Per-key ordering: for each product, Payments applies orders in the same sequence as Stock committed them",
     "按 key 有序：对于同一商品的订单，支付服务的执行顺序与库存服务的提交顺序一致",
@@ -20,7 +20,7 @@ pub const IN_ORDER: PropertySpec = always(
 .broken("Per-product ordering was violated", "同一商品的订单出现乱序")
 .held("Per-product ordering was preserved", "同一商品的订单保持有序")
 .source("Richardson, Microservices Patterns, 2018, §3.3; Debezium, Outbox Event Router");
-pub const OUTBOX_EMPTY: PropertySpec =
+pub(crate) const OUTBOX_EMPTY: PropertySpec =
     eventually("the-table-empties", "The outbox eventually drains", "消息表里的消息最终都会处理完")
         .so_far("A message is pending in the outbox", "消息表里有待处理消息")
         .broken("An outbox message is stuck", "有消息一直未能处理")
@@ -28,7 +28,7 @@ pub const OUTBOX_EMPTY: PropertySpec =
         .source("Richardson, Microservices Patterns, 2018, §3.3");
 
 /// All properties.
-pub static PROPERTIES: [Property; 8] = [
+pub(crate) static PROPERTIES: [Property; 8] = [
     eventual::no_effect_twice::<LocalMessageTable>(),
     messaging::committed_first::<LocalMessageTable>(),
     messaging::in_hands::<LocalMessageTable>(),

@@ -38,22 +38,22 @@ pub struct Sender {
 }
 
 impl Sender {
-    pub fn volatile_state(&self) -> &VolatileState<Outbox> {
+    pub(crate) fn volatile_state(&self) -> &VolatileState<Outbox> {
         &self.volatile
     }
 
     /// Whether the order's message is only in memory, waiting to be sent.
-    pub fn will_send(&self, transaction: Transaction) -> bool {
+    pub(crate) fn will_send(&self, transaction: Transaction) -> bool {
         self.unsent.contains_key(&transaction)
     }
 
     /// Whether every relay will skip the row (a deliberate mistake).
-    pub fn passes_over(&self, outbox: &Outbox, row: RowId) -> bool {
+    pub(crate) fn passes_over(&self, outbox: &Outbox, row: RowId) -> bool {
         self.settings.mistake == Mistake::SkipGaps && row <= outbox.position()
     }
 
     /// Whether the order's local transaction is open or waiting for its product's row lock.
-    pub fn is_at_work_on(&self, transaction: Transaction) -> bool {
+    pub(crate) fn is_at_work_on(&self, transaction: Transaction) -> bool {
         self.open.contains_key(&transaction) || self.waiting.iter().any(|(queued, _)| *queued == transaction)
     }
 

@@ -10,11 +10,11 @@ use faultline_components::broker::{self, Flush, Retry, Subscription};
 use faultline_protocol::prelude::*;
 
 /// The sender with its database.
-pub const SENDER_NODE: NodeId = NodeId(1);
+pub(crate) const SENDER_NODE: NodeId = NodeId(1);
 /// The only topic.
-pub const TOPIC: broker::Topic = 0;
+pub(crate) const TOPIC: broker::Topic = 0;
 /// The maximum number of relays.
-pub const RELAYS_MAX: u8 = 2;
+pub(crate) const RELAYS_MAX: u8 = 2;
 
 settings! {
     /// The settings of one run, in form order.
@@ -178,26 +178,26 @@ pub enum Relaying {
 
 impl Settings {
     /// The business model.
-    pub fn business(&self) -> Business {
+    pub(crate) fn business(&self) -> Business {
         messaging::business(self.rows, self.orders, self.refuse).sandboxed_if(self.is_sandbox, self.stock)
     }
 
     /// Whether the receiver sends callbacks, which direct calls require.
-    pub fn calls_back(&self) -> bool {
+    pub(crate) fn calls_back(&self) -> bool {
         self.callback || self.transport == Transport::Direct
     }
 
     /// The broker's node, if there is one.
-    pub fn broker_node(&self) -> Option<NodeId> {
+    pub(crate) fn broker_node(&self) -> Option<NodeId> {
         (self.transport == Transport::Broker).then_some(NodeId(SENDER_NODE.0 + 1 + self.relays))
     }
 
-    pub fn receiver_node(&self) -> NodeId {
+    pub(crate) fn receiver_node(&self) -> NodeId {
         NodeId(SENDER_NODE.0 + 1 + self.relays + u8::from(self.transport == Transport::Broker))
     }
 
     /// The next hop: the broker or the receiver.
-    pub fn next_hop(&self) -> NodeId {
+    pub(crate) fn next_hop(&self) -> NodeId {
         self.broker_node().unwrap_or(self.receiver_node())
     }
 

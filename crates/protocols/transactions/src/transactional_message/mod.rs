@@ -23,7 +23,7 @@
 mod cards;
 pub mod message;
 mod narration;
-pub mod producer;
+pub(crate) mod producer;
 pub mod properties;
 pub mod settings;
 pub mod store;

@@ -13,7 +13,7 @@ use faultline_components::broker::server::Server;
 use faultline_protocol::prelude::*;
 
 /// Half messages are invisible until they are committed.
-pub const HALF_HIDDEN: PropertySpec = always(
+pub(crate) const HALF_HIDDEN: PropertySpec = always(
     "half-messages-stay-hidden",
     "Consumers never see an uncommitted half message",
     "未提交的半消息对消费者不可见",
@@ -22,7 +22,7 @@ pub const HALF_HIDDEN: PropertySpec = always(
 .broken("An uncommitted message was delivered", "投递了未提交的消息")
 .held("Only committed messages were delivered", "只投递了已提交的消息")
 .source("Apache RocketMQ, Transaction message 事务消息");
-pub const SETTLED: PropertySpec = eventually(
+pub(crate) const SETTLED: PropertySpec = eventually(
     "every-message-is-settled",
     "Eventually every half message is resolved or parked, and every message is consumed or dead-lettered",
     "每条半消息最终都会提交、回滚或因回查超限转人工处理；每条消息最终都会被消费或进入死信队列",
@@ -33,7 +33,7 @@ pub const SETTLED: PropertySpec = eventually(
 .source("Apache RocketMQ, TransactionalMessageServiceImpl, SubscriptionGroupConfig");
 
 /// All properties.
-pub static PROPERTIES: [Property; 8] = [
+pub(crate) static PROPERTIES: [Property; 8] = [
     eventual::no_effect_twice::<TransactionalMessage>(),
     messaging::committed_first::<TransactionalMessage>(),
     messaging::in_hands::<TransactionalMessage>(),

@@ -9,16 +9,16 @@ use faultline_components::broker::{self, Checking, Flush, Retry, Subscription};
 use faultline_protocol::prelude::*;
 
 /// The first producer.
-pub const PRODUCER: NodeId = NodeId(1);
+pub(crate) const PRODUCER: NodeId = NodeId(1);
 /// The only topic.
-pub const TOPIC: broker::Topic = 0;
+pub(crate) const TOPIC: broker::Topic = 0;
 /// The timeout before a half message is resent, as in RocketMQ's Java gRPC client since 5.0.8 (`requestTimeout`). The
 /// classic client fails after its `sendMsgTimeout` of 3 s.
-pub const SEND_TIMEOUT: Span = Span::seconds(3);
+pub(crate) const SEND_TIMEOUT: Span = Span::seconds(3);
 /// The number of resends (RocketMQ's proxy: `grpcClientProducerMaxAttempts`, 3).
-pub const BROKER_RETRIES: u8 = 2;
+pub(crate) const BROKER_RETRIES: u8 = 2;
 /// How often a producer registers (RocketMQ: `heartbeatBrokerInterval`).
-pub const HEARTBEAT: Span = Span::seconds(30);
+pub(crate) const HEARTBEAT: Span = Span::seconds(30);
 
 settings! {
     /// The settings of one run, in form order.
@@ -175,7 +175,7 @@ pub enum Mistake {
 
 impl Settings {
     /// The business model.
-    pub fn business(&self) -> Business {
+    pub(crate) fn business(&self) -> Business {
         messaging::business(self.rows, self.orders, self.refuse).sandboxed_if(self.is_sandbox, self.stock)
     }
 
@@ -199,15 +199,15 @@ impl Settings {
     }
 
     /// The producers' database.
-    pub fn database_node(&self) -> NodeId {
+    pub(crate) fn database_node(&self) -> NodeId {
         NodeId(PRODUCER.0 + self.producers)
     }
 
-    pub fn broker_node(&self) -> NodeId {
+    pub(crate) fn broker_node(&self) -> NodeId {
         NodeId(PRODUCER.0 + self.producers + 1)
     }
 
-    pub fn receiver_node(&self) -> NodeId {
+    pub(crate) fn receiver_node(&self) -> NodeId {
         NodeId(PRODUCER.0 + self.producers + 2)
     }
 

@@ -35,15 +35,15 @@ pub struct Verdicts {
 }
 
 impl Verdicts {
-    pub fn has_rejections(&self) -> bool {
+    pub(crate) fn has_rejections(&self) -> bool {
         self.rejected.numbers().next().is_some()
     }
 
-    pub fn tombstones(&self) -> impl Iterator<Item = Transaction> + '_ {
+    pub(crate) fn tombstones(&self) -> impl Iterator<Item = Transaction> + '_ {
         self.tombstones.numbers().map(Transaction)
     }
 
-    pub fn rules_out(&self, transaction: Transaction) -> bool {
+    pub(crate) fn rules_out(&self, transaction: Transaction) -> bool {
         self.rejected.contains(transaction.0) || self.tombstones.contains(transaction.0)
     }
 }
@@ -77,12 +77,12 @@ pub struct Store {
 }
 
 impl Store {
-    pub fn volatile_state(&self) -> &VolatileState<Verdicts> {
+    pub(crate) fn volatile_state(&self) -> &VolatileState<Verdicts> {
         &self.volatile
     }
 
     /// Whether the order's local transaction is open.
-    pub fn has_open(&self, transaction: Transaction) -> bool {
+    pub(crate) fn has_open(&self, transaction: Transaction) -> bool {
         self.open.contains_key(&transaction)
     }
 

@@ -313,7 +313,7 @@ impl<'a> Draw<'a> {
         if self.random.one_in(2) { InjectionPoint::Before(site.anchor) } else { InjectionPoint::After(site.anchor) }
     }
 
-    pub fn sent_message(&mut self, may_be_connected: bool) -> Option<(&'a Site, MessageName)> {
+    pub(crate) fn sent_message(&mut self, may_be_connected: bool) -> Option<(&'a Site, MessageName)> {
         let site =
             self.site(&|site| matches!(site.anchor, Anchor::Sends(_)) && (may_be_connected || !site.is_connected))?;
         let Anchor::Sends(message) = site.anchor else { return None };
@@ -413,7 +413,7 @@ impl<'a> Draw<'a> {
         self.durations.iter().nth(index).unwrap_or(self.durations.outlasting())
     }
 
-    pub fn capped(&self, duration: Span) -> Span {
+    pub(crate) fn capped(&self, duration: Span) -> Span {
         duration.max(TICK).min(if self.scope.allows_permanent { DURATION_MAX } else { self.scope.longest })
     }
 }

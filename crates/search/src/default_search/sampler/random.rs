@@ -38,7 +38,7 @@ impl Random {
     }
 
     /// The same, with every order of magnitude about equally likely.
-    pub fn logarithmic(&mut self, least: Span, most: Span) -> Span {
+    pub(crate) fn logarithmic(&mut self, least: Span, most: Span) -> Span {
         let least = least.as_micros().max(1);
         let doublings = (most.as_micros() / least).max(1).ilog2();
         let low = least << self.below(u64::from(doublings) + 1);

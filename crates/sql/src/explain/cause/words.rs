@@ -169,7 +169,7 @@ impl Cause {
     }
 
     /// The statement that adds the index for an index merge.
-    pub fn composite_index(&self) -> Option<String> {
+    pub(crate) fn composite_index(&self) -> Option<String> {
         let Cause::IndexMerge { table, columns } = self else { return None };
         (columns.len() > 1).then(|| format!("ALTER TABLE `{table}` ADD INDEX (`{}`);", columns.join("`, `")))
     }

@@ -50,7 +50,7 @@ enum Printed {
 
 impl Source<'_> {
     /// One for each numbered row.
-    pub fn program_notes(self, rows: &[&Row], parts: &[&Part]) -> Vec<Option<Text>> {
+    pub(crate) fn program_notes(self, rows: &[&Row], parts: &[&Part]) -> Vec<Option<Text>> {
         let mut printed = Vec::new();
         let mut sentences: Vec<(Rank, usize, Text)> = Vec::new();
         for (index, (row, part)) in rows.iter().zip(parts).enumerate() {

@@ -6,8 +6,10 @@ mod membership;
 mod reads;
 mod replication;
 
+#[cfg(test)]
 pub use election::is_up_to_date;
-pub use leadership::{Follower, Leadership};
+pub use leadership::Leadership;
+#[cfg(test)]
 pub use replication::committed;
 
 use super::figures;

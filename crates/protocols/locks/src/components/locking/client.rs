@@ -13,7 +13,7 @@ use faultline_protocol::prelude::*;
 use faultline_sim::role::Turn as RoleTurn;
 
 /// How many times a release or a write is sent before the client gives up (Redisson: `retryAttempts`, 3).
-pub const ATTEMPTS_MAX: u32 = 3;
+pub(crate) const ATTEMPTS_MAX: u32 = 3;
 
 /// One event of a client that follows the recipe.
 pub type Turn<'a, R> = RoleTurn<'a, Client<R>>;
@@ -59,7 +59,7 @@ impl<R: Recipe> Client<R> {
     }
 
     /// The stage to display: a retry counts as waiting, so that polling does not change the client's card.
-    pub fn displayed_stage(&self) -> Stage {
+    pub(crate) fn displayed_stage(&self) -> Stage {
         if self.has_waited && self.stage == Stage::Asking { Stage::Waiting } else { self.stage }
     }
 
@@ -284,7 +284,7 @@ impl<R: Recipe> Client<R> {
 }
 
 /// An initial sequence number, derived from the clock so that it is unique across restarts.
-pub fn first_number(now: LocalTime) -> u32 {
+pub(crate) fn first_number(now: LocalTime) -> u32 {
     u32::try_from(now.as_micros() / 1_000).unwrap_or(u32::MAX / 4).saturating_mul(4)
 }
 

@@ -11,24 +11,24 @@
 //! A protocol implements [`Probe`] and calls [`properties`]. Sources: C. Gray, D. Cheriton, *Leases*, 1989; M. Burrows,
 //! *The Chubby lock service*, 2006 (sequencers); M. Kleppmann, *How to do distributed locking*, 2016.
 
-pub mod cards;
+pub(crate) mod cards;
 pub mod client;
 pub mod counter;
-pub mod labels;
-pub mod leases;
+pub(crate) mod labels;
+pub(crate) mod leases;
 pub mod measures;
 pub mod message;
 mod monitors;
 pub mod narration;
 pub(crate) mod operations;
-pub mod parameters;
+pub(crate) mod parameters;
 pub mod queue;
-pub mod recipe;
-pub mod redis_cards;
-pub mod redis_key;
-pub mod resource;
-pub mod stage;
-pub mod terms;
+pub(crate) mod recipe;
+pub(crate) mod redis_cards;
+pub(crate) mod redis_key;
+pub(crate) mod resource;
+pub(crate) mod stage;
+pub(crate) mod terms;
 pub mod topology;
 
 use client::Client;
@@ -38,9 +38,9 @@ use faultline_protocol::prelude::*;
 use recipe::Recipe;
 
 /// The maximum number of clients.
-pub const CLIENTS_MAX: u8 = 6;
+pub(crate) const CLIENTS_MAX: u8 = 6;
 /// The clients' node IDs. Clients come first in the topology.
-pub const CLIENT_NAMES: [&str; CLIENTS_MAX as usize] = ["c1", "c2", "c3", "c4", "c5", "c6"];
+pub(crate) const CLIENT_NAMES: [&str; CLIENTS_MAX as usize] = ["c1", "c2", "c3", "c4", "c5", "c6"];
 
 /// The client's node ID, as links write it. Narration uses its display name.
 pub fn name(client: NodeId) -> &'static str {
@@ -62,7 +62,7 @@ impl Hold {
     }
 
     /// Parses an owner ID.
-    pub fn of_token(token: &str) -> Option<Hold> {
+    pub(crate) fn of_token(token: &str) -> Option<Hold> {
         let (client, number) = token.split_once('.')?;
         let client = CLIENT_NAMES.iter().position(|name| *name == client)? as u8;
         Some(Hold { client: NodeId(client), number: number.parse().ok()? })
@@ -255,7 +255,7 @@ pub mod property {
 }
 
 /// The number of properties.
-pub const PROPERTIES: usize = 8;
+pub(crate) const PROPERTIES: usize = 8;
 
 /// The properties of a distributed lock. Fairness and the absence of a herd effect are invariants only for locks that
 /// guarantee them; for the others, the opposite is reported as an observation.

@@ -39,7 +39,7 @@ impl<'a, R: Recipe> Event<'a, R> {
     }
 
     /// The display name of a hold's client.
-    pub fn client_name(&self, hold: Hold) -> Text {
+    pub(crate) fn client_name(&self, hold: Hold) -> Text {
         self.context.display_name(hold.client)
     }
 
@@ -56,7 +56,7 @@ impl<'a, R: Recipe> Event<'a, R> {
         self.client_after(self.node)
     }
 
-    pub fn client_after(&self, node: NodeId) -> Option<&'a Client<R>> {
+    pub(crate) fn client_after(&self, node: NodeId) -> Option<&'a Client<R>> {
         Self::client(self.context.after, node)
     }
 
@@ -131,7 +131,7 @@ impl<'a, R: Recipe> Event<'a, R> {
     }
 
     /// Narrates a change of the client's state caused by a response.
-    pub fn progressed(&self) -> Option<Text> {
+    pub(crate) fn progressed(&self) -> Option<Text> {
         let counter = self.name_of_role::<counter::Counter<R>>();
         let node = self.name();
         Some(match (self.before()?.stage(), self.after()?.stage()) {
@@ -163,7 +163,7 @@ impl<'a, R: Recipe> Event<'a, R> {
     }
 
     /// Narrates a release that found no lock.
-    pub fn nothing_released(&self, repeated: bool) -> Text {
+    pub(crate) fn nothing_released(&self, repeated: bool) -> Text {
         let node = self.name();
         if repeated {
             say!(
@@ -229,7 +229,7 @@ impl<'a, R: Recipe> Event<'a, R> {
     }
 
     /// Whether a lock holder crashed in this event.
-    pub fn holder_dies(&self) -> bool {
+    pub(crate) fn holder_dies(&self) -> bool {
         let held = self.before().is_some_and(|before| matches!(before.stage(), Stage::Holding(_)));
         held && self.after().is_none()
     }

@@ -21,7 +21,7 @@ pub struct Entry {
 }
 
 /// Converts each server's view of the lock (`None` while it is down) to a grant.
-pub fn grants(view: &View, states: impl Iterator<Item = (NodeId, Option<Option<Held>>)>) -> Vec<ServerGrant> {
+pub(crate) fn grants(view: &View, states: impl Iterator<Item = (NodeId, Option<Option<Held>>)>) -> Vec<ServerGrant> {
     let lease = |held: Held| held.left.map(|left| lease(view.step.at, left, None));
     let state = |held: Option<Option<Held>>| match held {
         None => GrantState::Down,
@@ -35,7 +35,7 @@ pub fn grants(view: &View, states: impl Iterator<Item = (NodeId, Option<Option<H
 /// know this, so they report only that they are waiting.
 ///
 /// [`Protocol::witnessed`]: faultline_protocol::Protocol::witnessed
-pub fn witnessed<P: Probe>(view: &View) -> Vec<(NodeId, Condition)> {
+pub(crate) fn witnessed<P: Probe>(view: &View) -> Vec<(NodeId, Condition)> {
     let granted = P::granted(view);
     let condition = |kind| move |hold: Hold| (hold.client, Condition { kind, subject: Subject(hold.number) });
     let stale_holders = clients::<P>(view).into_iter().filter_map(|client| P::belief(view, client));
@@ -45,7 +45,7 @@ pub fn witnessed<P: Probe>(view: &View) -> Vec<(NodeId, Condition)> {
 }
 
 /// The deadline of the client's most recent timer of this kind.
-pub fn due(context: &EventContext, client: NodeId, kind: &str) -> Option<Instant> {
+pub(crate) fn due(context: &EventContext, client: NodeId, kind: &str) -> Option<Instant> {
     let trace = context.trace;
     (0..=context.event).rev().filter(|event| trace.event(*event).node == client).find_map(|event| {
         trace.steps_of(event).iter().rev().find_map(|step| match step.kind {

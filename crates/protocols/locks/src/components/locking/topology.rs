@@ -38,6 +38,6 @@ pub fn topology<R: Recipe>(
 }
 
 /// A server's position: the first is in the middle.
-pub fn position(index: u8) -> Position {
+pub(crate) fn position(index: u8) -> Position {
     if index == 0 { Position::Decider } else { Position::Service(CLIENTS_MAX + index) }
 }

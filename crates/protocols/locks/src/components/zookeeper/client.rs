@@ -122,7 +122,7 @@ impl Client {
     }
 
     /// Whether this is the current connection.
-    pub fn listens_to(&self, server: NodeId, connection: u32) -> bool {
+    pub(crate) fn listens_to(&self, server: NodeId, connection: u32) -> bool {
         let is_current = connection == self.connection && self.server() == Some(server);
         is_current && matches!(self.link, Link::Connecting | Link::Connected)
     }
@@ -196,7 +196,7 @@ impl Client {
 
     /// The read deadline, which also passes during a pause. The session outlives it unless the last message was delayed
     /// by a third of the timeout.
-    pub fn suspended_at(&self) -> LocalTime {
+    pub(crate) fn suspended_at(&self) -> LocalTime {
         match self.link {
             Link::Connected => self.heard.after(self.silence()),
             Link::Connecting | Link::Resting | Link::Over => LocalTime::default(),

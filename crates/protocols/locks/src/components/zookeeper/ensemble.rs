@@ -13,12 +13,12 @@ use faultline_sim::sorted::{SortedMap, SortedSet};
 
 /// How long a server waits for a better candidate once a quorum agrees, and before it first repeats its vote
 /// (`finalizeWait` in `FastLeaderElection`).
-pub const FINALIZE_WAIT: Span = Span::millis(200);
+pub(crate) const FINALIZE_WAIT: Span = Span::millis(200);
 /// The longest that it waits before it repeats its vote (`maxNotificationInterval`).
-pub const REPEAT_MAX: Span = Span::seconds(60);
+pub(crate) const REPEAT_MAX: Span = Span::seconds(60);
 
 /// The delay before a follower retries its leader (`leaderConnectDelayDuringRetryMs` in `Learner`).
-pub const JOIN_AGAIN: Span = Span::millis(100);
+pub(crate) const JOIN_AGAIN: Span = Span::millis(100);
 
 /// A server's state in the ensemble.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -53,7 +53,7 @@ impl Looking {
     }
 
     /// The number of servers that follow a leader which confirms its role.
-    pub fn settled_on(&self, leader: NodeId) -> usize {
+    pub(crate) fn settled_on(&self, leader: NodeId) -> usize {
         let says_so = self.settled.get(&leader) == Some(&leader);
         if says_so { self.settled.values().filter(|of| **of == leader).count() } else { 0 }
     }

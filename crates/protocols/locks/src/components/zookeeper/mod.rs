@@ -11,15 +11,15 @@
 
 pub mod client;
 pub mod ensemble;
-pub mod log;
+pub(crate) mod log;
 pub mod message;
 pub mod server;
 pub mod sessions;
-pub mod terms;
+pub(crate) mod terms;
 #[cfg(test)]
 mod tests;
-pub mod tree;
-pub mod watches;
+pub(crate) mod tree;
+pub(crate) mod watches;
 
 use faultline_components::Word;
 use faultline_protocol::prelude::*;
@@ -28,12 +28,12 @@ use std::fmt;
 /// The base time unit (`tickTime`) for heartbeats and session timeout limits.
 pub const TICK: Span = Span::seconds(2);
 /// How many ticks a follower has to find and follow its leader (`initLimit`).
-pub const INIT_LIMIT_TICKS: u64 = 10;
+pub(crate) const INIT_LIMIT_TICKS: u64 = 10;
 /// How many ticks a follower, or a leader's quorum, may be silent (`syncLimit`).
-pub const SYNC_LIMIT_TICKS: u64 = 5;
+pub(crate) const SYNC_LIMIT_TICKS: u64 = 5;
 /// The negotiated session timeout is between two and twenty ticks.
-pub const SESSION_TICKS_MIN: u64 = 2;
-pub const SESSION_TICKS_MAX: u64 = 20;
+pub(crate) const SESSION_TICKS_MIN: u64 = 2;
+pub(crate) const SESSION_TICKS_MAX: u64 = 20;
 
 /// A session ID, assigned sequentially from 1.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize)]

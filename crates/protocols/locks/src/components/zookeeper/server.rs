@@ -83,7 +83,7 @@ impl<M: Carries<Message>> Server<M> {
     }
 
     /// The epoch in which it leads, if it does and a quorum follows.
-    pub fn leads_in(&self) -> Option<u32> {
+    pub(crate) fn leads_in(&self) -> Option<u32> {
         match &self.state {
             ServerState::Leading(leading) if leading.phase == Phase::Broadcast => Some(leading.epoch),
             _ => None,
@@ -91,7 +91,7 @@ impl<M: Carries<Message>> Server<M> {
     }
 
     /// The client that requested the last transaction; `None` for a session expiry or an operator's action.
-    pub fn changed_by(&self) -> Option<NodeId> {
+    pub(crate) fn changed_by(&self) -> Option<NodeId> {
         self.last_origin.map(|origin| origin.client)
     }
 
@@ -104,7 +104,7 @@ impl<M: Carries<Message>> Server<M> {
     }
 
     /// The clients with a data or existence watch on a znode, unordered.
-    pub fn watchers(&self, path: &str) -> impl Iterator<Item = NodeId> + '_ {
+    pub(crate) fn watchers(&self, path: &str) -> impl Iterator<Item = NodeId> + '_ {
         self.watches.of_node(path)
     }
 

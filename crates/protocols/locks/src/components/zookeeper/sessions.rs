@@ -35,7 +35,7 @@ impl Sessions {
     }
 
     /// Whether the session's client is connected elsewhere by now.
-    pub fn is_connected_elsewhere(&self, session: SessionId, server: NodeId) -> bool {
+    pub(crate) fn is_connected_elsewhere(&self, session: SessionId, server: NodeId) -> bool {
         self.0.get(&session).and_then(|open| open.server).is_some_and(|known| known != server)
     }
 

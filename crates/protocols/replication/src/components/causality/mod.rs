@@ -16,4 +16,4 @@ mod version_vector;
 
 pub use dot::Dot;
 pub use siblings::Siblings;
-pub use version_vector::{Order, VersionVector};
+pub use version_vector::VersionVector;

@@ -1,3 +1,4 @@
+use super::version_vector::Order;
 use super::*;
 use faultline_sim::trace::NodeId;
 use proptest::prelude::*;

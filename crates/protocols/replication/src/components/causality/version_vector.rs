@@ -7,6 +7,7 @@ use std::fmt;
 
 /// The causal order of two versions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[cfg(test)]
 pub enum Order {
     /// This version happened before the other.
     Before,
@@ -41,6 +42,7 @@ impl VersionVector {
     }
 
     /// The causal order of this version relative to `other`.
+    #[cfg(test)]
     pub fn compare(&self, other: &VersionVector) -> Order {
         match (self.includes(other), other.includes(self)) {
             (true, true) => Order::Equal,

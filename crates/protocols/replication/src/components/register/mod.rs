@@ -3,8 +3,8 @@
 //! A protocol embeds [`Message`] in its own message type and implements [`CarriesRegister`]. It can then use the [`Client`], the
 //! properties, the history view and the measures, all of which are derived from [`calls`].
 
-pub mod calls;
-pub mod cards;
+pub(crate) mod calls;
+pub(crate) mod cards;
 mod client;
 mod history;
 mod measures;

@@ -34,19 +34,19 @@ pub const AVAILABLE: PropertySpec =
         .held("No request failed", "没有请求失败")
         .source("Gilbert, Lynch 2002, §2.2; bounded by the client timeout");
 
-pub const fn linearizable<M: CarriesRegister>() -> Property {
+pub(crate) const fn linearizable<M: CarriesRegister>() -> Property {
     LINEARIZABLE.watched(|| monitor::<M>(Guarantee::Linearizable))
 }
 
-pub const fn read_your_writes<M: CarriesRegister>() -> Property {
+pub(crate) const fn read_your_writes<M: CarriesRegister>() -> Property {
     READ_YOUR_WRITES.watched(|| monitor::<M>(Guarantee::ReadYourWrites))
 }
 
-pub const fn monotonic_reads<M: CarriesRegister>() -> Property {
+pub(crate) const fn monotonic_reads<M: CarriesRegister>() -> Property {
     MONOTONIC_READS.watched(|| monitor::<M>(Guarantee::MonotonicReads))
 }
 
-pub const fn available<M: CarriesRegister>() -> Property {
+pub(crate) const fn available<M: CarriesRegister>() -> Property {
     AVAILABLE.watched(|| {
         watching(Open::default(), |open, view| match open.see::<M>(view.step, view.trace) {
             Some(Event::Ended(verb, reply)) => check_available(verb, &reply),

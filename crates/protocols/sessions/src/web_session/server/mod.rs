@@ -80,11 +80,6 @@ impl Server {
         self.jobs.get(&number).map(|job| job.request.action)
     }
 
-    /// The number of requests in progress.
-    pub fn jobs(&self) -> usize {
-        self.jobs.len()
-    }
-
     /// The signing key's number.
     pub fn signs_with(&self) -> u32 {
         self.keys.signs

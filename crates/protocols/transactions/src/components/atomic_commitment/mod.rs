@@ -102,7 +102,6 @@ pub trait Probe: 'static {
 /// The properties' IDs and texts.
 pub mod property {
     use faultline_check::{PropertySpec, always, eventually};
-    use faultline_protocol::prelude::PropertyGroup;
 
     pub const AGREEMENT: PropertySpec =
         always("agreement", "Agreement: no two nodes decide differently", "一致性：所有节点的决定相同")
@@ -173,8 +172,6 @@ pub mod property {
             .broken("Stock and payments do not match", "库存与支付不一致")
             .held("Stock and payments match", "库存与支付一致")
             .source("atomicity: no order stays partially applied");
-    /// The liveness properties.
-    pub const ENDS_WELL: PropertyGroup = PropertyGroup(NOBODY_IN_DOUBT, &[ANSWERED, CONSERVED]);
 }
 
 /// The number of properties.

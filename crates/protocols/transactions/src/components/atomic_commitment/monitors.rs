@@ -22,7 +22,7 @@ struct Memory<W> {
 }
 
 /// The monitor that checks `W` on the protocol `P`.
-pub fn monitor<P: Probe, W: Watch<P>>() -> Box<dyn Monitor> {
+pub(crate) fn monitor<P: Probe, W: Watch<P>>() -> Box<dyn Monitor> {
     watching(Memory::<W>::default(), |Memory { observer, watch }, view| {
         watch.evaluate(view, &observer.observe::<P>(view))
     })

@@ -8,13 +8,13 @@
 //! With guards on, *eventual atomicity* and *at-most-once effects* hold. Isolation does not, which a `sometimes`
 //! property demonstrates.
 
-pub mod barrier;
-pub mod cards;
-pub mod fence;
+pub(crate) mod barrier;
+pub(crate) mod cards;
+pub(crate) mod fence;
 mod ledger;
 mod monitors;
 pub mod parameters;
-pub mod service_rows;
+pub(crate) mod service_rows;
 
 pub use ledger::{Account, InTransit, barrier_journal, panel};
 pub use monitors::Reader;
@@ -34,7 +34,7 @@ pub trait Probe: 'static {
 }
 
 /// What sentences call a node that keeps books: "Stock", "Payments".
-pub fn service_name<P: Probe>(view: &View, node: NodeId) -> &'static Text {
+pub(crate) fn service_name<P: Probe>(view: &View, node: NodeId) -> &'static Text {
     Business::name(service_number::<P>(view, node))
 }
 
@@ -146,57 +146,57 @@ pub mod property {
 }
 
 /// Eventual atomicity.
-pub const fn all_or_nothing<P: Probe>() -> Property {
+pub(crate) const fn all_or_nothing<P: Probe>() -> Property {
     property::ALL_OR_NOTHING.watched(monitor::<P, AllOrNothing>)
 }
 
 /// Idempotence.
-pub const fn no_effect_twice<P: Probe>() -> Property {
+pub(crate) const fn no_effect_twice<P: Probe>() -> Property {
     property::NO_EFFECT_TWICE.watched(monitor::<P, NoEffectTwice>)
 }
 
 /// No suspension (悬挂), no dangling action.
-pub const fn no_late_effect<P: Probe>() -> Property {
+pub(crate) const fn no_late_effect<P: Probe>() -> Property {
     property::NO_LATE_EFFECT.watched(monitor::<P, NoLateEffect>)
 }
 
 /// An empty rollback changes nothing.
-pub const fn undoes_what_was_done<P: Probe>() -> Property {
+pub(crate) const fn undoes_what_was_done<P: Probe>() -> Property {
     property::UNDOES_WHAT_WAS_DONE.watched(monitor::<P, UndoesWhatWasDone>)
 }
 
 /// No order is both confirmed and cancelled.
-pub const fn one_way<P: Probe>() -> Property {
+pub(crate) const fn one_way<P: Probe>() -> Property {
     property::ONE_WAY.watched(monitor::<P, OneWay>)
 }
 
 /// No amount goes negative.
-pub const fn never_below_zero<P: Probe>() -> Property {
+pub(crate) const fn never_below_zero<P: Probe>() -> Property {
     property::NEVER_BELOW_ZERO.watched(monitor::<P, NeverBelowZero>)
 }
 
 /// No local transaction overwrites a concurrent update.
-pub const fn no_lost_update<P: Probe>() -> Property {
+pub(crate) const fn no_lost_update<P: Probe>() -> Property {
     property::NO_LOST_UPDATE.watched(monitor::<P, NoLostUpdate>)
 }
 
 /// No reservation leaks.
-pub const fn nothing_reserved<P: Probe>() -> Property {
+pub(crate) const fn nothing_reserved<P: Probe>() -> Property {
     property::NOTHING_RESERVED.watched(monitor::<P, NothingReserved>)
 }
 
 /// Stock and payments eventually match.
-pub const fn conserved<P: Probe>() -> Property {
+pub(crate) const fn conserved<P: Probe>() -> Property {
     property::CONSERVED.watched(monitor::<P, Conserved>)
 }
 
 /// Every order gets a result.
-pub const fn answered<P: Probe>() -> Property {
+pub(crate) const fn answered<P: Probe>() -> Property {
     property::ANSWERED.watched(monitor::<P, Answered>)
 }
 
 /// A witness of the lack of isolation.
-pub const fn intermediate<P: Probe>() -> Property {
+pub(crate) const fn intermediate<P: Probe>() -> Property {
     property::INTERMEDIATE.watched(monitor::<P, Intermediate>)
 }
 

@@ -8,7 +8,7 @@ use crate::components::business::Business;
 use faultline_protocol::prelude::*;
 
 /// How many services take part. Links call them what atomic commitment calls its databases.
-pub const SERVICES: Setting<u8> = number("participants", 1..=PARTICIPANTS_MAX as u32, 3)
+pub(crate) const SERVICES: Setting<u8> = number("participants", 1..=PARTICIPANTS_MAX as u32, 3)
     .named("Services", "服务数量")
     .help(
         "The number of services per order. Each has its own database.",
@@ -17,19 +17,19 @@ pub const SERVICES: Setting<u8> = number("participants", 1..=PARTICIPANTS_MAX as
     .source("the same default as for the atomic commit protocols", "与原子提交协议的默认值相同");
 
 /// The service that rejects every order.
-pub const REFUSE: Setting<Refuser> = shared::REFUSE.help(
+pub(crate) const REFUSE: Setting<Refuser> = shared::REFUSE.help(
     "The service that rejects every order, because the product is out of stock or the card is over its limit.",
     "指定哪个服务因库存不足或银行卡超限而拒绝所有订单。",
 );
 
 /// How long a caller waits.
-pub const CALL_TIMEOUT: Setting<Span> = time("call-timeout", Span::millis(1)..=DURATION_MAX, Span::seconds(3))
+pub(crate) const CALL_TIMEOUT: Setting<Span> = time("call-timeout", Span::millis(1)..=DURATION_MAX, Span::seconds(3))
     .named("Call timeout", "调用超时")
     .help("How long a caller waits for a response.", "调用方等待响应的时间。")
     .source("dtm: RequestTimeout, 3 s", "dtm：RequestTimeout，3 s");
 
 /// The retry interval.
-pub const RETRY: Setting<Span> = time("retry", Span::millis(1)..=DURATION_MAX, Span::seconds(1))
+pub(crate) const RETRY: Setting<Span> = time("retry", Span::millis(1)..=DURATION_MAX, Span::seconds(1))
     .named("Retry interval", "重试间隔")
     .help(
         "The delay between retries of an unacknowledged call. There is no retry limit.",
@@ -41,7 +41,7 @@ pub const RETRY: Setting<Span> = time("retry", Span::millis(1)..=DURATION_MAX, S
     );
 
 /// Whether the retry interval doubles.
-pub const BACK_OFF: Setting<bool> =
+pub(crate) const BACK_OFF: Setting<bool> =
     either("backoff", const { &[word("none", "fixed", "固定间隔"), word("doubling", "exponential", "指数退避")] })
         .named("Backoff", "退避策略")
         .help("Whether the retry interval is fixed or doubles each time.", "重试间隔是保持不变，还是每次翻倍。")
@@ -57,7 +57,7 @@ pub fn pause(first: Span, doubling: bool, repeated: u8) -> Span {
 }
 
 /// An error if the refusing service does not exist.
-pub fn too_few(Business { refuses, databases, .. }: Business) -> Option<Text> {
+pub(crate) fn too_few(Business { refuses, databases, .. }: Business) -> Option<Text> {
     let refuses = refuses.filter(|refuses| *refuses > databases)?;
     Some(say!(
         "refuse=p{refuses} requires at least {refuses} services, but there are only {databases}",

@@ -10,13 +10,13 @@
 //! protocol implements both [`Probe`]s and lists the properties. Sources: C. Richardson, *Microservices Patterns*,
 //! 2018, §3.3; P. Helland, *Life beyond Distributed Transactions*, 2007.
 
-pub mod cards;
+pub(crate) mod cards;
 pub mod client;
-pub mod consumer;
+pub(crate) mod consumer;
 mod monitors;
 pub mod narration;
 pub mod parameters;
-pub mod show;
+pub(crate) mod show;
 pub mod tables;
 
 use super::business::{Business, Order};
@@ -27,13 +27,13 @@ use faultline_components::broker::{self, Body};
 use faultline_protocol::prelude::*;
 
 /// The client, in every topology.
-pub const CLIENT: NodeId = NodeId(0);
+pub(crate) const CLIENT: NodeId = NodeId(0);
 /// The sender's database: Stock.
-pub const SENDER: u8 = 1;
+pub(crate) const SENDER: u8 = 1;
 /// The receiver's database: Payments.
-pub const RECEIVER: u8 = 2;
+pub(crate) const RECEIVER: u8 = 2;
 /// The number of databases.
-pub const DATABASES: u8 = 2;
+pub(crate) const DATABASES: u8 = 2;
 
 /// The shared glossary terms with the given keys.
 pub const fn words<const COUNT: usize>(kinds: [&str; COUNT]) -> [Term; COUNT] {
@@ -115,7 +115,7 @@ pub(crate) fn display_name<P: Probe>(view: &View, service: Service) -> Text {
 }
 
 /// The business model with one sender and one receiver.
-pub fn business(rows: u16, orders: u32, refuser: Refuser) -> Business {
+pub(crate) fn business(rows: u16, orders: u32, refuser: Refuser) -> Business {
     let refuses = match refuser {
         Refuser::Nobody => None,
         Refuser::Sender => Some(Service::Sender.number()),
@@ -140,12 +140,8 @@ pub enum Refuser {
 
 /// IDs of the messaging properties, as used in links and scenarios.
 pub mod property {
-    use crate::components::eventual::property::{ALL_OR_NOTHING, CONSERVED};
-    use faultline_check::{PropertySpec, always};
-    use faultline_protocol::prelude::PropertyGroup;
 
-    /// Both services apply every order.
-    pub const ENDS_WELL: PropertyGroup = PropertyGroup(ALL_OR_NOTHING, &[CONSERVED]);
+    use faultline_check::{PropertySpec, always};
 
     pub const COMMITTED_FIRST: PropertySpec = always(
         "acts-on-what-is-committed",
@@ -168,11 +164,11 @@ pub mod property {
 }
 
 /// The receiver acts only on what the sender has committed.
-pub const fn committed_first<P: Probe>() -> Property {
+pub(crate) const fn committed_first<P: Probe>() -> Property {
     property::COMMITTED_FIRST.watched(monitors::committed_first::<P>)
 }
 
 /// No committed order's message is lost before the receiver applies it.
-pub const fn in_hands<P: Probe>() -> Property {
+pub(crate) const fn in_hands<P: Probe>() -> Property {
     property::IN_HANDS.watched(monitors::in_hands::<P>)
 }

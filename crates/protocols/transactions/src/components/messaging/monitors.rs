@@ -11,7 +11,7 @@ fn may_have_changed_a_disk(view: &View) -> bool {
     matches!(view.step.kind, StepKind::Durable(_) | StepKind::Start | StepKind::Inject(_))
 }
 
-pub fn committed_first<P: Probe>() -> Box<dyn Monitor> {
+pub(crate) fn committed_first<P: Probe>() -> Box<dyn Monitor> {
     watching((), |(), view| {
         if !may_have_changed_a_disk(view) {
             return MonitorOutput::Unchanged;
@@ -105,7 +105,7 @@ fn may_lose_state(view: &View) -> bool {
     matches!(view.step.kind, StepKind::Inject(_) | StepKind::Start | StepKind::Disconnected(_))
 }
 
-pub fn in_hands<P: Probe>() -> Box<dyn Monitor> {
+pub(crate) fn in_hands<P: Probe>() -> Box<dyn Monitor> {
     watching(LossTracker::default(), |tracker, view| {
         if let StepKind::Send(message) = view.step.kind
             && let Some(name) = LossTracker::name(view, message)

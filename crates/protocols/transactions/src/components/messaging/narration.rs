@@ -15,7 +15,7 @@ use faultline_protocol::prelude::*;
 use std::fmt::Display;
 
 /// The fallback narration for clients, brokers and receivers' writes.
-pub fn narrate<M: Carries<Brokered<Event>>>(context: &EventContext) -> Option<Text> {
+pub(crate) fn narrate<M: Carries<Brokered<Event>>>(context: &EventContext) -> Option<Text> {
     match context.step().kind {
         StepKind::Start => context.runs::<Server<M, Event>>().map(|_| broker_restarts(context)),
         StepKind::Durable(_) => match context.durable() {
@@ -62,12 +62,15 @@ fn broker_restarts(context: &EventContext) -> Text {
 }
 
 /// The receiver restarts. `here` is its display name.
-pub fn receiver_is_back(here: impl Display) -> Text {
+pub(crate) fn receiver_is_back(here: impl Display) -> Text {
     say!("{here} restarts and reloads its processed orders from disk", "{here:#}重启，从磁盘恢复已处理订单的记录",)
 }
 
 /// An order's message arrives at the receiver.
-pub fn arrives<M: Carries<Direct> + Carries<Brokered<Event>>>(context: &EventContext, event: Event) -> Option<Text> {
+pub(crate) fn arrives<M: Carries<Direct> + Carries<Brokered<Event>>>(
+    context: &EventContext,
+    event: Event,
+) -> Option<Text> {
     let node = context.step().node;
     let here = context.display_name(node);
     let before = look::<Receiver<M>>(&*context.before[node.index()])?.0?;
@@ -166,7 +169,7 @@ fn durable_at_receiver(context: &EventContext, record: &Record<Row>) -> Option<T
 }
 
 /// A message arrives at the broker. `from` is its sender's display name.
-pub fn at_broker<M: Carries<Brokered<Event>>>(
+pub(crate) fn at_broker<M: Carries<Brokered<Event>>>(
     context: &EventContext,
     from: impl Display,
     message: &Brokered<Event>,
@@ -306,7 +309,7 @@ fn broker_timer<M: Carries<Brokered<Event>>>(context: &EventContext, timer: Brok
 }
 
 /// Narrates faults that affect the receiver's deduplication.
-pub fn fault_at_receiver<M: Carries<Direct> + Carries<Brokered<Event>>>(context: &EventContext) -> Option<Text> {
+pub(crate) fn fault_at_receiver<M: Carries<Direct> + Carries<Brokered<Event>>>(context: &EventContext) -> Option<Text> {
     let node = context.step().node;
     let here = context.display_name(node);
     let (state_before, disk_before) = look::<Receiver<M>>(&*context.before[node.index()])?;

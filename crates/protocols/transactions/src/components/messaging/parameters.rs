@@ -8,7 +8,7 @@ use faultline_protocol::prelude::*;
 pub use shared::{AT_ONCE, FSYNC, LATENCY, LATENCY_MODEL, LatencyModel, ORDERS, ROWS, STOCK};
 
 /// The service that refuses orders.
-pub const REFUSE: Setting<Refuser> = choice("refuse")
+pub(crate) const REFUSE: Setting<Refuser> = choice("refuse")
     .named("Rejecting service", "拒绝方")
     .help(
         "Which service rejects orders. If the sender rejects (out of stock), nothing commits. If the receiver rejects (account over its limit), the sender has already committed.",
@@ -17,7 +17,7 @@ pub const REFUSE: Setting<Refuser> = choice("refuse")
     .source("neither service, so the default run is the happy path", "默认双方都不拒绝，即正常流程");
 
 /// How the receiver handles a refusal.
-pub const ON_REFUSAL: Setting<Refusal> = choice("on-refusal")
+pub(crate) const ON_REFUSAL: Setting<Refusal> = choice("on-refusal")
     .named("On rejection", "业务拒绝的处理方式")
     .help(
         "What the receiver does when it rejects an order: record the order for manual handling, or return an error, which causes repeated redelivery.",
@@ -29,16 +29,17 @@ pub const ON_REFUSAL: Setting<Refusal> = choice("on-refusal")
     );
 
 /// The client's response timeout.
-pub const ANSWER_TIMEOUT: Setting<Span> = time("answer-timeout", Span::millis(1)..=DURATION_MAX, Span::seconds(5))
-    .named("Response timeout", "响应超时")
-    .help(
-        "How long the client waits for a response before retrying with the same order ID.",
-        "客户端等待响应的时间，超时后用同一个订单号重试。",
-    )
-    .source("a typical RPC timeout: 5 s", "服务间调用的常见超时：5 s");
+pub(crate) const ANSWER_TIMEOUT: Setting<Span> =
+    time("answer-timeout", Span::millis(1)..=DURATION_MAX, Span::seconds(5))
+        .named("Response timeout", "响应超时")
+        .help(
+            "How long the client waits for a response before retrying with the same order ID.",
+            "客户端等待响应的时间，超时后用同一个订单号重试。",
+        )
+        .source("a typical RPC timeout: 5 s", "服务间调用的常见超时：5 s");
 
 /// A generic broker's redelivery timeout.
-pub const REDELIVER: Setting<Span> = time("redeliver", Span::millis(10)..=DURATION_MAX, Span::seconds(30))
+pub(crate) const REDELIVER: Setting<Span> = time("redeliver", Span::millis(10)..=DURATION_MAX, Span::seconds(30))
     .named("Redelivery timeout", "重投间隔")
     .help(
         "How long the broker waits for an acknowledgement before redelivering.",
@@ -47,7 +48,7 @@ pub const REDELIVER: Setting<Span> = time("redeliver", Span::millis(10)..=DURATI
     .source("Amazon SQS: visibility timeout, 30 s", "Amazon SQS：可见性超时（visibility timeout），30 s");
 
 /// The custom fault that clears the dedup table.
-pub const CLEAN: CustomFault = CustomFault {
+pub(crate) const CLEAN: CustomFault = CustomFault {
     key: "clean",
     name: Text::new("Clear the dedup table", "清空去重表"),
     help: Text::new(
@@ -59,12 +60,12 @@ pub const CLEAN: CustomFault = CustomFault {
 };
 
 /// Whether the node is the receiver: it has the same name in every protocol.
-pub fn is_receiver(node: NodeId, topology: &Topology) -> bool {
+pub(crate) fn is_receiver(node: NodeId, topology: &Topology) -> bool {
     topology.name(node) == "b"
 }
 
 /// The parameter that selects a deliberate mistake.
-pub const fn mistakes<T: Choices>() -> Setting<T> {
+pub(crate) const fn mistakes<T: Choices>() -> Setting<T> {
     choice("mistake").named("Mistake", "故意引入的错误").help(
         "A deliberate one-line bug in the protocol, of a kind seen in real systems.",
         "在协议中故意引入一处单行代码的 bug。这类错误都曾在真实系统中出现过。",
