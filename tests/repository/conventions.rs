@@ -78,6 +78,35 @@ fn nothing_above_the_protocols_names_one() {
     }
 }
 
+/// How often a source searches, compares or rewrites one language of a `Text`.
+fn sentence_reads(code: &str) -> usize {
+    let reads = "contains starts_with ends_with find rfind split rsplit strip_ replace trim_end_ trim_start_";
+    let code: String = code.split_whitespace().collect();
+
+    let mut count = 0;
+    for language in [".en", ".zh"] {
+        count += code.matches(&format!("{language}==")).count() + code.matches(&format!("{language}!=")).count();
+        count += reads.split(' ').map(|read| code.matches(&format!("{language}.{read}")).count()).sum::<usize>();
+    }
+    count
+}
+
+/// Rewording a sentence must not change behaviour: carry the fact as a type, and word it last.
+/// The exceptions may only become fewer.
+#[test]
+fn no_new_logic_reads_a_sentence() {
+    assert_eq!(sentence_reads("why.en\n    .contains(\"line\") || why.zh == other.zh || why.en.len() > 3"), 2);
+
+    let mut found = String::new();
+    for (path, text) in sources() {
+        let count = sentence_reads(&code(&text));
+        if count > 0 && !is_test(&path) && !path.ends_with("_tests.rs") && !is_in(&path, &["testkit"]) {
+            found += &format!("{path} {count}\n");
+        }
+    }
+    assert_eq!(found, include_str!("sentence-reads.txt"), "remove a new case; lower the list for one that is gone");
+}
+
 /// The identifiers in a source.
 fn words(code: &str) -> BTreeSet<&str> {
     code.split(|c: char| !c.is_alphanumeric() && c != '_').collect()

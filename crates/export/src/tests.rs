@@ -84,7 +84,7 @@ fn vector_clocks_restart_at_the_start_of_a_range() {
 #[test]
 fn a_diagram_has_an_arrow_for_each_delivery_and_each_loss() {
     let (run, _) = made("1/2pc-decision-lost");
-    let text = written("1/2pc-decision-lost", Form::Mermaid);
+    let text = written("1/2pc-decision-lost?picture=timeline", Form::Mermaid);
     assert!(text.contains("\nsequenceDiagram\n"));
     let arrows =
         |line: &str| text.lines().filter(|text| text.trim_start().split(':').next().unwrap().contains(line)).count();
@@ -123,7 +123,7 @@ fn json_lists_the_faults_that_did_not_apply() {
 
 #[test]
 fn an_animation_is_monotonic_and_respects_reduced_motion() {
-    let text = written("1/2pc-coordinator-dies", Form::Animation);
+    let text = written("1/2pc-coordinator-dies?picture=timeline", Form::Animation);
     assert!(text.contains("@keyframes slides{0.000%"));
     assert!(text.contains("@media (prefers-reduced-motion:reduce){.cover,.said{animation:none}}"));
     assert!(!text.contains("<script"));
@@ -176,17 +176,20 @@ fn a_picture_reaches_from_the_cause_to_the_decisive_event_unless_told_otherwise(
     }
     println!("{} of {with_faults} pictures begin after their first fault", without_cause.len());
     assert!(without_cause.len() * 10 <= with_faults, "these pictures lack their first fault: {without_cause:?}");
-    let picture = written("1/raft-leader-cut-off", Form::Picture);
+    let picture = written("1/raft-leader-cut-off?picture=timeline", Form::Picture);
     assert!(width(&picture) < 1_400.0);
     assert!(picture.contains("<text class=\"caption\"") && picture.contains(">Server 1<"), "a title and node names");
-    assert!(width(&written("1/raft-leader-cut-off?play=0us-", Form::Picture)) > width(&picture));
+    assert!(width(&written("1/raft-leader-cut-off?picture=timeline&play=0us-", Form::Picture)) > width(&picture));
 }
 
 /// Mermaid's limit is in UTF-16 code units: a Chinese character is three bytes but one unit.
 #[test]
 fn a_diagram_may_be_as_long_in_chinese_as_in_english() {
     let sizes = ["en", "zh"].map(|language| {
-        let text = written(&format!("1/2pc?orders=47&until=400ms&play=0us-260ms&lang={language}"), Form::Mermaid);
+        let text = written(
+            &format!("1/2pc?orders=47&until=400ms&play=0us-260ms&picture=timeline&lang={language}"),
+            Form::Mermaid,
+        );
         (text.len(), text.chars().count())
     });
     assert!(sizes[1].0 > 50_000 && sizes[1].1 < 50_000, "{sizes:?} tells nothing: choose another part");
@@ -203,7 +206,7 @@ fn an_empty_range_is_rejected() {
 fn ruler_ticks_are_never_clipped() {
     for id in ["redis-lock-pause", "2pc-coordinator-dies", "zookeeper-lock-herd"] {
         for form in [Form::Picture, Form::Animation] {
-            let picture = written(&format!("1/{id}"), form);
+            let picture = written(&format!("1/{id}?picture=timeline"), form);
             let ticks = picture.split("<text class=\"tick\"").skip(1);
             let mut count = 0;
             for tick in ticks {

@@ -17,7 +17,7 @@
 //! | [`edits`], [`draft`], [`review`] | a user's changes, what can be changed, and the sentences that a new name has left behind |
 //! | [`talk`], [`headline`] | several links as slides, and what is said about a row |
 //!
-//! The rows of one run are its [outline](crate::outline), which `Run::outline` returns with the origin's
+//! The rows of one run are its [outline](crate::outline), which [`ShownRun::outline`] returns with the origin's
 //! figure and the user's edits merged in.
 //!
 //! The rows are chosen from the unedited run, and only then worded with a user's names for the nodes.

@@ -4,7 +4,7 @@
 //!
 //! | Layer | Folder | Job |
 //! | --- | --- | --- |
-//! | Model | `crates/scenario/src/live/` | the pace, the moment at an event, controls and their edits, tries |
+//! | Model | `crates/figure/src/live/` | the pace, the moment at an event, controls and their edits, tries |
 //! | | `crates/scenario/src/ownership.rs`, `load.rs` | each message's owner; each request's age, and the chart |
 //! | Picture | `crates/picture/src/live/` | the layout, and each frame as a list of keyed sprites |
 //! | State | `crates/state/src/live/` | the commands, and the playhead between two events |

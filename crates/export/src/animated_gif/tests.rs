@@ -3,10 +3,12 @@ use crate::carrier;
 use faultline_catalogue::CATALOGUE;
 use faultline_figure::ShownRun;
 use faultline_scenario::catalogue::Catalogue;
-use faultline_scenario::link::Link;
+use faultline_scenario::link::{Link, Picture};
 
+/// The GIF of a link's timeline.
 fn gif_of(text: &str) -> Result<GifLayout, Text> {
-    let link = Link::read(text, Catalogue(CATALOGUE)).unwrap_or_else(|bad| panic!("{}", bad.sentence()));
+    let mut link = Link::read(text, Catalogue(CATALOGUE)).unwrap_or_else(|bad| panic!("{}", bad.sentence()));
+    link.picture = Some(Picture::Timeline);
     let run = ShownRun::of(link.scenario.clone());
     Export::of_shown(&run, &link).and_then(|export| GifLayout::of(&export))
 }
