@@ -93,7 +93,7 @@ fn a_diagram_has_an_arrow_for_each_delivery_and_each_loss() {
     assert!(lost > 0);
     assert_eq!(arrows("-x"), lost);
     // A message in flight at the end of the range has an arrow too.
-    let range = written("1/2pc-all-yes?play=-500us", Form::Mermaid);
+    let range = written("1/2pc-all-yes?picture=timeline&play=-500us", Form::Mermaid);
     assert!(range.contains("cl-)c: order"), "{range}");
 }
 
