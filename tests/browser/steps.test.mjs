@@ -100,16 +100,16 @@ test("a link names its picture, and the page remembers the visitor's choice", ()
     { permissions: ["clipboard-read", "clipboard-write"] },
   ));
 
-test("a run about load opens on its charts, and an embed has the timeline unless its link says otherwise", () =>
+test("a run about load opens on its charts, and an embed has the page's picture unless its link says otherwise", () =>
   visiting("1/service-chain-outage-stays", async (page) => {
     await page.locator("#flow [data-panel=charts] .series").first().waitFor({ state: "attached" });
     assert.equal(await rows(page).count(), 0);
     await follow(page, "1/zookeeper-lock-herd?embed=1&picture=subject");
     await page.locator("#flow [data-panel=queue]").waitFor();
     assert.equal(await rows(page).count(), 0);
-    await follow(page, "1/redis-lock-pause?embed=1&picture=steps");
-    await rows(page).first().waitFor();
     await follow(page, "1/redis-lock-pause?embed=1");
+    await rows(page).first().waitFor();
+    await follow(page, "1/redis-lock-pause?embed=1&picture=timeline");
     await page.locator("#flow .renderer").waitFor();
   }));
 

@@ -14,7 +14,7 @@ fn an_old_key_opens_the_same_run_and_is_written_in_standard_terms() {
         ("1/cache-beside-database?way=lease", "1/cache-beside-database?strategy=lease"),
         ("1/service-chain?timeout=77ms&patience=1s", "1/service-chain?timeout=77ms&user-timeout=1s"),
         ("1/paxos?back-off=7ms", "1/paxos?backoff=7ms"),
-        ("1/redis-lock?replicas=1&do=m@1s:fail-over", "1/redis-lock?replicas=1&do=m@1s:failover"),
+        ("1/redis-lock?replica=on&do=s@1s:fail-over", "1/redis-lock?replica=on&do=s@1s:failover"),
         ("1/2pc?view=topology", "1/2pc?view=topology&picture=live"),
     ] {
         assert_eq!(Link::read(stored, KNOWN).unwrap().to_string(), written);
@@ -25,7 +25,7 @@ fn an_old_key_opens_the_same_run_and_is_written_in_standard_terms() {
 
 #[test]
 fn a_program_keeps_parameters_with_the_names_of_keys() {
-    let parameters = "way = parameter(1)\npartition = parameter(1)\nref = parameter(1)\n";
+    let parameters = "way = param(1, range(1, 6))\npartition = param(1, range(1, 6))\nref = param(1, range(1, 6))\n";
     let code = pack(&format!("{parameters}class A(Node):\n    def main(self):\n        pass\na, b = A(), A()\n"));
     let link = Link::read(&format!("1/own?way=2&partition=3&ref=4&cut=a/b@1ms&code={code}"), KNOWN).unwrap();
     let text = link.to_string();

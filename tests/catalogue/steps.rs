@@ -147,16 +147,16 @@ fn export(text: &str, form: Form) -> String {
 }
 
 #[test]
-fn exports_have_the_steps_only_if_the_link_says_so() {
+fn exports_have_the_steps_unless_the_link_names_another_picture() {
     let mermaid = export("1/zookeeper-lock-herd?picture=steps", Form::Mermaid);
     assert!(mermaid.lines().count() < 30 && mermaid.contains("as Clients 3–5"), "{mermaid}");
     assert!(mermaid.contains("NodeDeleted lock-0"), "{mermaid}");
-    assert!(export("1/zookeeper-lock-herd", Form::Mermaid).lines().count() > 100);
+    assert!(export("1/zookeeper-lock-herd?picture=timeline", Form::Mermaid).lines().count() > 100);
 
     // The answer is about the scenario's own settings.
-    assert!(export("1/redis-lock-pause?picture=steps", Form::Picture).contains(">A stale write."));
+    assert!(export("1/redis-lock-pause", Form::Picture).contains(">A stale write."));
     assert!(!export("1/redis-lock-pause?picture=steps&fencing=on", Form::Picture).contains(">A stale write."));
-    assert!(!export("1/redis-lock-pause", Form::Picture).contains(">A stale write."));
+    assert!(!export("1/redis-lock-pause?picture=timeline", Form::Picture).contains(">A stale write."));
 }
 
 /// What the requests of a row do at each node: the event, and whether it is a send, which follows that event's delivery.

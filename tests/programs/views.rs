@@ -42,7 +42,7 @@ fn each_view_shows_the_state_at_the_playhead_on_a_phone_and_on_a_desktop() {
     for (view, first, last) in [
         ("show_bucket(server.tokens, 2)", "2 tokens", "0 tokens"),
         ("show_queue(server.backlog, limit=2)", "0 / 2", "2 / 2 full"),
-        ("show_queue(server.backlog, title='<Jobs>')", "&lt;Jobs>", "b"),
+        ("show_queue(server.backlog, title='<Jobs>')", "&lt;Jobs&gt;", "b"),
         ("show_window([ms(600), ms(1200)], seconds(1), limit=1)", "0 / 1", "2 / 1"),
         ("show_window([ms(600), ms(1200)], seconds(1), limit=1, start=ms(0))", "0 / 1", "1 / 1 full"),
         ("show_window(len(server.backlog), seconds(1), 3)", "0 / 3", "2 / 3"),

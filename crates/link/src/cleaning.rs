@@ -275,14 +275,15 @@ impl Cleaned {
         path.len() + packed.bytes().take_while(|byte| byte.is_ascii_alphanumeric() || b"-_".contains(byte)).count()
     }
 
-    /// Where prose follows the link without a space, as in Chinese. Links are ASCII, but non-ASCII text is kept if it
-    /// contains `=` or is in the position of a name or a value.
+    /// Where prose follows the link without a space, as in Chinese. Links are ASCII, but non-ASCII text is kept if an
+    /// `=` follows it or it is in the position of a name or a value.
     fn prose_start(&self) -> usize {
         let all = self.chars.len();
-        let Some(at) = self.chars.iter().position(|ch| !ch.value.is_ascii()) else { return all };
-        let is_part = at.checked_sub(1).is_none_or(|last| matches!(self.chars[last].value, '/' | '='));
-        let may_be_link = self.chars[at..].iter().any(|ch| matches!(ch.value, '=' | '…'));
-        if is_part || may_be_link { all } else { at }
+        let last_value = self.chars.iter().rposition(|ch| matches!(ch.value, '=' | '…')).map_or(0, |mark| mark + 1);
+        let Some(at) = (last_value..all).find(|at| !self.chars[*at].value.is_ascii()) else { return all };
+
+        let is_part = at == last_value || self.chars[at - 1].value == '/';
+        if is_part { all } else { at }
     }
 
     /// Adds the version to a bare ID, and removes a trailing slash.
