@@ -7,7 +7,7 @@ use faultline_export::card;
 use maud::{Markup, PreEscaped, html};
 use serde_json::{Value, json};
 
-/// The size of the iframe that oEmbed offers, in pixels.
+/// The size of the iframe that oEmbed offers, in pixels. It suits the timeline, whatever the length of the run.
 const FRAME: (u32, u32) = (720, 480);
 
 pub(super) fn head(page: &Page) -> Markup {
@@ -77,7 +77,11 @@ fn json_ld(data: &Value) -> Markup {
 /// The oEmbed response for the page.
 pub(super) fn oembed(page: &Page, base: &str) -> Value {
     let (width, height) = FRAME;
-    let link = format!("{base}#1/{}?t=0us&lang={}&embed=1", page.listed.scenario_spec.id, page.edition.code());
+    let link = format!(
+        "{base}#1/{}?t=0us&lang={}&picture=timeline&embed=1",
+        page.listed.scenario_spec.id,
+        page.edition.code()
+    );
     let frame = html! { iframe title=(page.question) width=(width) height=(height) src=(link) {} };
     json!({
         "version": "1.0",
