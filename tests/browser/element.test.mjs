@@ -63,7 +63,7 @@ test("without scripts, and in feeds, the picture stands and leads to the run", a
   for (const options of [{ element: false }, { javaScriptEnabled: false }]) {
     await posted(named("run"), options, async ({ page }) => {
       const picture = page.locator("#run img");
-      assert.equal(await picture.evaluate((image) => image.complete && image.naturalWidth), 1040);
+      assert.equal(await picture.evaluate((image) => image.complete && image.naturalWidth), 680);
       assert.equal(await page.locator("#run a").getAttribute("href"), `${site.url}#${dies}`);
       assert.equal(await page.locator("iframe").count(), 0);
     });
@@ -237,7 +237,7 @@ test("theme=host follows the post live; a theme of its own stays", async () => {
 
 test("range, loop, view, language and read-only are attributes", async () => {
   const attributes = 'play="1ms-2.5ms" loop view="events" lang="zh-Hans" readonly';
-  await posted(named("run", dies, attributes), { reducedMotion: "no-preference" }, async ({ page, run, frame }) => {
+  await posted(named("run", `${dies}?picture=timeline`, attributes), { reducedMotion: "no-preference" }, async ({ page, run, frame }) => {
     await run("run").getByRole("button", { name: /^播放/ }).click();
     await shown(page, "run");
     await frame("run").locator("html[lang=zh-Hans]").waitFor({ state: "attached" });

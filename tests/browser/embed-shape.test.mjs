@@ -1,4 +1,4 @@
-// The shape of an embed in a blog's column and on a phone: its orientation, its height, its poster and its verdict.
+// The shape of an embedded timeline in a blog's column and on a phone: its orientation, its height, its poster and its verdict.
 
 import { test } from "node:test";
 import assert from "node:assert/strict";
@@ -9,8 +9,8 @@ import { browser, site } from "./lib/stage.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
 
-const lock = "1/redis-lock-pause";
-const own = "1/own?drop=bank:charge-reply:api";
+const lock = "1/redis-lock-pause?picture=timeline";
+const own = "1/own?drop=bank:charge-reply:api&picture=timeline";
 /** The blog's padding on both sides. */
 const PADDING = 40;
 
@@ -73,7 +73,7 @@ for (const [link, width] of /** @type {const} */ ([[lock, 680], [lock, 380], [ow
 test("a run with more lanes is taller, unless the height attribute or the host's style sheet decides", async () => {
   /** @type {number[]} */
   const heights = [];
-  for (const [link, least] of /** @type {const} */ ([["1/leader-follower?followers=1", 300], ["1/2pc?participants=8", 550]])) {
+  for (const [link, least] of /** @type {const} */ ([["1/leader-follower?followers=1&picture=timeline", 300], ["1/2pc?participants=8&picture=timeline", 550]])) {
     await posted(snippet(site, link), 680, async (page) => void heights.push((await shape(page, least)).height));
   }
   assert.ok(heights[1] > heights[0] + 100, String(heights));
@@ -84,7 +84,7 @@ test("a run with more lanes is taller, unless the height attribute or the host's
 });
 
 test("the host hears nothing of the poster, and the run plays from where its link says", () =>
-  posted(snippet(site, `${lock}?t=2ms`), 680, async (page) => {
+  posted(snippet(site, `${lock}&t=2ms`), 680, async (page) => {
     await poster(page);
     const first = await page.locator("fault-line").evaluate((run) => new Promise((resolve) => {
       run.addEventListener("step", (event) => resolve(/** @type {CustomEvent} */ (event).detail.t));
