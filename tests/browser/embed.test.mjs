@@ -48,7 +48,7 @@ async function delivered(page, inside) {
 
 for (const [name, attributes] of [["a plain frame", ""], ["a frame without an origin", 'sandbox="allow-scripts"']]) {
   test(`${name} shows question, verdict, sentence and picture, and plays`, () =>
-    framed(`${dies}?embed=1`, { attributes, reducedMotion: "no-preference" }, async ({ page, frame }) => {
+    framed(`${dies}?embed=1&picture=timeline`, { attributes, reducedMotion: "no-preference" }, async ({ page, frame }) => {
       for (const part of ["h1.question", ".verdict-line", ".caption"]) await frame.locator(part).waitFor();
       assert.equal(await frame.locator(".answer").count(), 0);
       assert.equal(await frame.locator("header.bar").count(), 0);

@@ -36,9 +36,10 @@ async function downloaded(page) {
   return { name: download.suggestedFilename(), bytes: await readFile(await download.path()) };
 }
 
-/** What the command line writes for the same link. */
+/** What the command line writes for the same link. These tests' browsers prefer the timeline. */
 async function written(link, form) {
-  const { code, output, complaint } = await faultline("export", link, "--as", form);
+  const named = link.includes("picture=") ? link : `${link}${link.includes("?") ? "&" : "?"}picture=timeline`;
+  const { code, output, complaint } = await faultline("export", named, "--as", form);
   assert.equal(code, 0, complaint);
   return output;
 }
@@ -227,7 +228,7 @@ test("Mermaid shows any node name and any text as it is, and every note fits its
     await tab.goto(`${blank.origin}/blank.html`);
     await tab.addScriptTag({ path: fileURLToPath(new URL("./node_modules/mermaid/dist/mermaid.min.js", import.meta.url)) });
     for (const [words, expected] of [
-      [[join(folder, "names.py")], keywords],
+      [[`${join(folder, "names.py")}?picture=timeline`], keywords],
       [[`${join(folder, "names.py")}?picture=steps`], ["Title", "Off", "Details"]],
       [["1/idempotent-request-answer-lost", "--figure", join(folder, "edits.toml")], [...texts, "a; #b", "end; %%{"]],
       ...["1/own?drop=bank:charge-reply:api", "1/redis-lock-pause?lang=zh", "1/cache-beside-database-log-repeats?seed=1"].map((link) => [[`${link}&picture=steps`], []]),

@@ -93,7 +93,7 @@ test("exports are those of the command line", async () => {
     await share(page, "mermaid");
     await page.locator("dialog.sharing .preview[aria-busy=false]").waitFor();
     const diagram = (text) => text.split("\n").filter((line) => !line.startsWith("%%"));
-    assert.deepEqual(diagram(await copied(page)), diagram((await faultline("export", charged, "--as", "mermaid")).output));
+    assert.deepEqual(diagram(await copied(page)), diagram((await faultline("export", charged.replace("?", "?picture=timeline&"), "--as", "mermaid")).output));
     await share(page, "png");
     const [download] = await Promise.all([page.waitForEvent("download"), page.locator("#save-form").click()]);
     assert.equal((await readFile(await download.path())).toString("latin1", 1, 4), "PNG");
