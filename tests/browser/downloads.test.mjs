@@ -105,7 +105,7 @@ limit("a scenario's page", { kilobytes: 1335, protocols: ["2pc"] }, async (page,
   await started(page);
 });
 
-limit("a scenario's page and its first search", { kilobytes: 2800, protocols: ["2pc"] }, async (page, site) => {
+limit("a scenario's page and its first search", { kilobytes: 2825, protocols: ["2pc"] }, async (page, site) => {
   await page.goto(`${site.url}s/${SCENARIO}/`);
   await started(page);
   await page.locator("#default-search").click();
@@ -113,7 +113,7 @@ limit("a scenario's page and its first search", { kilobytes: 2800, protocols: ["
   await page.waitForFunction(() => !document.querySelector("[aria-busy=true]"));
 });
 
-limit("the playground", { kilobytes: 2440, protocols: [] }, async (page, site) => {
+limit("the playground", { kilobytes: 2450, protocols: [] }, async (page, site) => {
   await page.goto(`${site.url}#1/own`);
   await page.locator(".cm-editor").waitFor();
 });

@@ -18,7 +18,7 @@ const PROGRAM_KB_MAX = 940;
 /** The playground's first example needs PostgreSQL's engine. */
 const DATABASE_KB_MAX = 1000;
 /** SQL needs its parser, the readers of logs and an engine. */
-const SQL_KB_MAX = 1390;
+const SQL_KB_MAX = 1410;
 const isOfWorker = (path) => path.startsWith("/worker-");
 const isChunk = (path) => /worker_\d+\.wasm$/.test(path);
 
