@@ -87,7 +87,7 @@ export function task(stage) {
   let isSolvedBySearch = false;
   async function judge(link) {
     judged = link;
-    const outcome = await ask({ judge: { ...orderOf(judging).judge, link } });
+    const outcome = await ask({ check: { ...orderOf(judging).check, link } });
     if (judged !== link) return;
     tell(judging, outcome, outcome.broken ? "held" : "");
     if (outcome.failed) return;

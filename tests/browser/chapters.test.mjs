@@ -172,7 +172,7 @@ test("the search runs in the browser, draws what it tries, and shows what it fin
   assert.match(await page.getByRole("link", { name: "Search for other faults" }).getAttribute("href"), /#1\/redis-lock.*&view=search$/);
   assert.match(await page.locator("#search .coverage").textContent(), /crashes.*pauses.*Not covered/);
   const links = await page.locator(".tried a:has(path)").evaluateAll((all) => all.map(({ href }) => href));
-  assert.ok(new Set(links).size >= 20 && links.every((link) => /(crash|drop|delay|pause|cut|twice|do|power|oneway|slow|jump|rate)=/.test(link)), String(links));
+  assert.ok(new Set(links).size >= 20 && links.every((link) => /(crash|drop|delay|pause|partition|twice|do|power|oneway|slow|jump|rate)=/.test(link)), String(links));
   await page.getByRole("button", { name: "What about a failover?" }).tap();
   await headline(page, "search", "Found in run");
   await page.locator("#search fault-line").scrollIntoViewIfNeeded();
