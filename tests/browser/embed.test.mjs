@@ -213,7 +213,7 @@ test("a reader breaks the run, gets back to the author's, and finds the way out 
     await frame.locator("[role=menuitem]").first().click();
     await frame.locator("#restore").waitFor();
     const broken = await out();
-    assert.match(broken, /(crash|power|pause|cut|oneway)=/);
+    assert.match(broken, /(crash|power|pause|partition|oneway)=/);
     assert.doesNotMatch(broken, /embed|readonly/);
     const [full] = await Promise.all([page.waitForEvent("popup"), frame.locator(".way-out").click()]);
     await full.locator("#flow").waitFor();

@@ -22,7 +22,7 @@ const scenarios = [...new Set(catalogue.map(({ protocol }) => protocol))].map(
 const KEEP_THEIR_FAULTS = /^(mq-transaction|redlock|redis-sentinel|zab|cloudflare)-/;
 
 /** The faults in a link. */
-const faultsOf = (link) => link.match(/\b(crash|power|restart|pause|cut|oneway|drop|twice|delay|slow|jump|rate|do)=[^&]+/g) ?? [];
+const faultsOf = (link) => link.match(/\b(crash|power|restart|pause|partition|oneway|drop|twice|delay|slow|jump|rate|do)=[^&]+/g) ?? [];
 
 /** Whether all of an element can be seen without scrolling the page or the panel. */
 const isInView = (locator) =>

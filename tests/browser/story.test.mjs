@@ -147,7 +147,7 @@ test("undo takes an edit back and redo makes it again", async () => {
   await actions(page);
   const name = await offered(page).first().innerText();
   await offered(page).first().click();
-  await address(page, /crash|drop|cut|power|pause/);
+  await address(page, /crash|drop|partition|power|pause/);
   // What was chosen stays in its row, with the way back beside it.
   await actions(page);
   const done = page.locator(".row.done", { hasText: name });
@@ -155,11 +155,11 @@ test("undo takes an edit back and redo makes it again", async () => {
   await address(page, /2pc-all-yes(\?t=[^&]*)?$/);
   await done.waitFor({ state: "detached" });
   await offered(page).first().click();
-  await address(page, /crash|drop|cut|power|pause/);
+  await address(page, /crash|drop|partition|power|pause/);
   await press(page, "u");
   await address(page, /2pc-all-yes(\?t=[^&]*)?$/);
   await press(page, "r");
-  await address(page, /crash|drop|cut|power|pause/);
+  await address(page, /crash|drop|partition|power|pause/);
   visit.assertQuiet();
   await visit.close();
 });
