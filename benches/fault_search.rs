@@ -6,7 +6,8 @@
 
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::Link;
-use faultline_search::fault_injection::{Search, SearchRequest, StopCondition};
+use faultline_search::Request;
+use faultline_search::fault_injection::Search;
 use faultline_search::share::Share;
 use faultline_transactions::PROTOCOLS;
 use std::path::{Path, PathBuf};
@@ -30,8 +31,7 @@ fn search(link: &str, faults: &str, share: Share) {
     let catalogue = Catalogue(PROTOCOLS);
     let start = Instant::now();
     let link = Link::read(link, catalogue).expect("a valid link");
-    let request =
-        SearchRequest { faults: faults.to_owned(), stop_condition: StopCondition::Each, ..SearchRequest::of(&link) };
+    let request = Request { keeps_going: true, ..Request::of(&link).with_faults(faults) };
     let (progress, _) = Search::new(request.parameters(catalogue).expect("a valid request").shared(share)).finish();
     let nanos = fs::read_to_string("/proc/self/schedstat").ok().and_then(|text| text.split(' ').next()?.parse().ok());
     println!("{} {}", progress.runs, nanos.unwrap_or(start.elapsed().as_nanos()) / 1_000_000);

@@ -4,8 +4,9 @@ use faultline_catalogue::CATALOGUE;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::Link;
 use faultline_scenario::program;
+use faultline_search::Request;
 use faultline_search::Search as _;
-use faultline_search::default_search::{Request, Search};
+use faultline_search::default_search::Search;
 use std::time::Instant;
 
 const KNOWN: Catalogue = Catalogue(CATALOGUE);

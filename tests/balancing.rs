@@ -12,8 +12,6 @@ use faultline_figure::wire::WireShownRun;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::Link;
 use faultline_scenario::run::Run;
-use faultline_search::fault_injection;
-use faultline_search::model_check;
 use serde_json::Value;
 use std::collections::BTreeSet;
 use std::fs;
@@ -212,10 +210,9 @@ fn searching_for_a_property_that_is_not_guaranteed_is_an_error() {
     }
     let asked = link("1/load-balancer?algorithm=round-robin");
     let properties = || vec!["least-busy".to_owned()];
-    let explored =
-        fault_injection::SearchRequest { properties: properties(), ..fault_injection::SearchRequest::of(&asked) };
-    let checked = model_check::CheckRequest { properties: properties(), ..model_check::CheckRequest::of(&asked) };
-    for bad in [explored.parameters(Catalogue(CATALOGUE)).err(), checked.validate(Catalogue(CATALOGUE)).err()] {
+    let explored = faultline_search::Request { properties: properties(), ..faultline_search::Request::of(&asked) };
+    let checked = faultline_search::Request { properties: properties(), ..faultline_search::Request::of(&asked) };
+    for bad in [explored.parameters(Catalogue(CATALOGUE)).err(), checked.model(Catalogue(CATALOGUE)).err()] {
         let sentence = bad.unwrap().sentence();
         assert!(sentence.en.contains(expected) && sentence.zh.contains("不保证该性质"), "{sentence}");
         assert!(sentence.en.contains("exact-cycles") && !sentence.en.contains("keys-stay"), "{sentence}");

@@ -5,8 +5,8 @@ use faultline_chapters::live::{Outcome, check_task};
 use faultline_chapters::{Attempt, CHAPTERS, Chapter, Search, Task, asking};
 use faultline_check::Verdict;
 use faultline_figure::ShownRun;
+use faultline_search::Request;
 use faultline_search::default_search;
-use faultline_search::default_search::Request;
 
 fn ends<'a>(run: &'a ShownRun, property: &str) -> &'a Verdict {
     let result = run.verdicts.iter().find(|result| result.property.id == property);

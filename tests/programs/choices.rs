@@ -3,7 +3,7 @@
 use super::abstraction::proves;
 use super::*;
 use faultline_scenario::untriggered::untriggered;
-use faultline_search::default_search::STEPS_DEFAULT;
+use faultline_search::STEPS_DEFAULT;
 
 /// A design, its settings, the choice that breaks it, and how many faults that takes. Each is correct with `fix=on`.
 const CASES: [(&str, &str, &str, usize); 15] = [

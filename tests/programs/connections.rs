@@ -150,11 +150,8 @@ def failed_booking_holds_no_seat():
     assert_eq!(headline(&verdicts_of(source, "", STEPS)), Verdict::Violated);
 
     let link = link_of(source, "");
-    let topology = link.scenario.protocol.topology(&link.scenario.values);
-    let pauses = faultline_search::fault_injection::Budget::read("pause", Some(1), link.scenario.protocol, &topology);
-    let request = Request { steps_max: STEPS, ..Request::of(&link) };
-    let options = Options { faults: Some(pauses.expect("a budget")), ..Options::of(&request) };
-    let mut search = Search::with(&request, options, KNOWN).expect("a search");
+    let request = Request { steps_max: STEPS, ..Request::of(&link).with_faults("pause=1") };
+    let mut search = Search::new(&request, KNOWN).expect("a search");
     let verdicts = search.run();
     assert_eq!(headline(&verdicts), Verdict::NotChecked);
 

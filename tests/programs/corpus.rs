@@ -4,7 +4,7 @@ use super::*;
 use crate::programs::broken::{Broken, TUNING};
 use faultline_scenario::assumed::in_force;
 use faultline_scenario::assumptions::breach;
-use faultline_search::default_search::STEPS_DEFAULT;
+use faultline_search::STEPS_DEFAULT;
 use faultline_sim::fault::Fault;
 
 #[test]

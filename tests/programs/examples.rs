@@ -2,9 +2,10 @@
 
 use super::{KNOWN, link_of, rewritten, run_of, source_of, violated};
 use faultline_scenario::program::EXAMPLES;
+use faultline_search::Request;
 use faultline_search::Search as _;
 use faultline_search::default_search::DefaultSearchReport;
-use faultline_search::default_search::{Request, Search};
+use faultline_search::default_search::Search;
 
 /// An example's file, the property that faults violate, and the switch that fixes it.
 type Bug = (&'static str, &'static str, &'static str);

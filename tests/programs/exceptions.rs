@@ -3,7 +3,7 @@
 use super::*;
 use crate::command::cli;
 use crate::programs::folder::Folder;
-use faultline_search::default_search::STEPS_DEFAULT;
+use faultline_search::STEPS_DEFAULT;
 
 const STEPS: u64 = 100_000;
 

@@ -1,7 +1,7 @@
 //! Runs that never repeat a state: loops that drift apart, and liveness failures with a growing counter.
 
 use super::*;
-use faultline_search::default_search::STEPS_DEFAULT;
+use faultline_search::STEPS_DEFAULT;
 
 const STEPS: u64 = 200_000;
 

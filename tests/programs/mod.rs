@@ -53,8 +53,9 @@ use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::Link;
 use faultline_scenario::program;
 use faultline_scenario::program::EXAMPLES;
+use faultline_search::Request;
 use faultline_search::default_search::DefaultSearchReport;
-use faultline_search::default_search::{Options, Request, Search};
+use faultline_search::default_search::{Options, Search};
 use faultline_search::{Search as _, Verdict, Verdicts};
 
 const KNOWN: Catalogue = Catalogue(CATALOGUE);

@@ -60,17 +60,8 @@ client, server = Client(), Server()
 def is_patient():
     return not client.has_given_up
 ";
-    let request = Request::of(&link_of(source, ""));
-    let scenario = link_of(source, "").scenario;
-    let budget = faultline_search::fault_injection::Budget::read(
-        "delay=1",
-        None,
-        scenario.protocol,
-        &scenario.protocol.topology(&scenario.values),
-    );
-    let options = faultline_search::default_search::Options::of(&request);
-    let options = faultline_search::default_search::Options { faults: budget.ok(), ..options };
-    let verdicts = Search::with(&request, options, KNOWN).unwrap().run();
+    let request = Request::of(&link_of(source, "")).with_faults("delay=1");
+    let verdicts = Search::new(&request, KNOWN).unwrap().run();
     assert_counterexamples_replay(&verdicts);
     assert_eq!(verdicts.rows[0].threshold.as_ref().map(|it| &*it.en), Some("Threshold: any delay over 2 s."));
 }

@@ -3,8 +3,8 @@
 use super::connections::{STEPS, assert_found_by_all};
 use super::*;
 use crate::command::cli;
+use faultline_search::Request;
 use faultline_search::fault_injection;
-use faultline_search::fault_injection::SearchRequest;
 use faultline_sim::fault::Fault;
 
 const CALLER: &str = "\
@@ -146,7 +146,7 @@ fn the_pictures_name_a_reset() {
 fn a_fault_budget_can_name_resets() {
     let link = link_of(&design("reset-leader.py"), "");
     for (faults, is_found) in [("reset=1", true), ("reset:worker1=1", true), ("drop=1", false)] {
-        let request = SearchRequest { faults: faults.to_owned(), ..SearchRequest::of(&link) };
+        let request = Request::of(&link).with_faults(faults);
         let verdicts = fault_injection::Search::new(request.parameters(KNOWN).expect("a request")).run();
         let verdict = verdicts.row("one-leader").expect("a row").verdict;
         assert_eq!(verdict == Verdict::Violated, is_found, "{faults}");

@@ -2,11 +2,10 @@
 
 use super::*;
 use faultline_scenario::untriggered::untriggered;
+use faultline_search::Request;
 use faultline_search::Search as _;
 use faultline_search::default_search::DefaultSearchReport;
-use faultline_search::default_search::{Request, Search};
-use faultline_search::fault_injection::SearchRequest;
-use faultline_search::model_check::CheckRequest;
+use faultline_search::default_search::Search;
 use faultline_search::share::Share;
 use faultline_worker::work::{Task, Work};
 
@@ -49,10 +48,10 @@ client, server = Client(), Server()
     let default = Request { steps_max: 20_000, ..Request::of(&links[0]) };
     for (task, workers, expected) in [
         (Task::DefaultSearch(default), 1, vec![branch.clone()]),
-        (Task::SearchFaults(SearchRequest::of(&links[1])), 1, vec![branch.clone()]),
-        (Task::SearchFaults(SearchRequest::of(&links[2])), 3, vec![branch.clone()]),
+        (Task::SearchFaults(Request::of(&links[1])), 1, vec![branch.clone()]),
+        (Task::SearchFaults(Request::of(&links[2])), 3, vec![branch.clone()]),
         // Without a fault, no call times out.
-        (Task::SearchOrders(CheckRequest::of(&links[3])), 1, vec![handler, branch]),
+        (Task::SearchOrders(Request::of(&links[3]).with_faults("")), 1, vec![handler, branch]),
     ] {
         let finish = |share| {
             let mut work = Work::begin(&task, share, KNOWN).expect("a task");

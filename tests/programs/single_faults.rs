@@ -4,7 +4,7 @@ use super::*;
 use crate::command::cli;
 use crate::programs::broken::{Broken, TUNING};
 use crate::programs::folder::Folder;
-use faultline_search::default_search::STEPS_DEFAULT;
+use faultline_search::STEPS_DEFAULT;
 
 const UNRELATED_ACTION: &str = "
 class Bystander(Node):

@@ -1,11 +1,10 @@
 //! Differential, metamorphic and mutation tests: the algorithms agree with each other, on programs that nobody chose.
 
 use super::*;
+use faultline_search::Request;
 use faultline_search::default_search::Options;
 use faultline_search::fault_injection;
-use faultline_search::fault_injection::SearchRequest;
 use faultline_search::model_check;
-use faultline_search::model_check::CheckRequest;
 use faultline_sim::fingerprint::mix;
 use std::ops::Range;
 
@@ -90,18 +89,15 @@ fn opinions(link: &Link) -> Opinions {
     let is_violated = |verdicts: Verdicts| verdicts.row(property).is_some_and(|row| row.verdict == Verdict::Violated);
     // A crash with its restart is one fault.
     for (faults, at_most) in [("crash=1,restart=1", 2), ("drop=1,duplicate=1", 1)] {
-        let faults = faults.to_owned();
-        let at_most = Some(at_most);
-        let request = SearchRequest { faults: faults.clone(), at_most, ..SearchRequest::of(link) };
+        let request = Request { at_most: Some(at_most), ..Request::of(link).with_faults(faults) };
         if is_violated(fault_injection::Search::new(request.parameters(KNOWN).expect("a request")).run()) {
             fault_injection = Verdict::Violated;
         }
-        let request = CheckRequest { faults, at_most, ..CheckRequest::of(link) };
-        if is_violated(model_check::OrderSearch::new(request.validate(KNOWN).expect("a request")).run()) {
+        if is_violated(model_check::OrderSearch::new(request.model(KNOWN).expect("a request")).run()) {
             untimed = Verdict::Violated;
         }
     }
-    let resets = SearchRequest { faults: "reset=1".to_owned(), ..SearchRequest::of(link) };
+    let resets = Request { faults: Some("reset=1".to_owned()), ..Request::of(link) };
     if is_violated(fault_injection::Search::new(resets.parameters(KNOWN).expect("a request")).run()) {
         fault_injection = Verdict::Violated;
     }
@@ -190,7 +186,7 @@ fn harmless_rewrites_keep_many_verdicts() {
 fn no_mutant_of_a_correct_example_passes() {
     for (file, query, safeguard, replacement) in MUTANTS {
         let mutant = rewritten(source_of(file), safeguard, replacement);
-        let verdicts = verdicts_of(&mutant, query, faultline_search::default_search::STEPS_DEFAULT);
+        let verdicts = verdicts_of(&mutant, query, faultline_search::STEPS_DEFAULT);
         assert!(verdicts.has_violation(), "{file} without “{safeguard}”: {verdicts:#?}");
     }
 }

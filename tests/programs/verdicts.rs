@@ -1,7 +1,7 @@
 //! Designs whose verdicts are known from reading them.
 
 use super::*;
-use faultline_search::default_search::STEPS_DEFAULT;
+use faultline_search::STEPS_DEFAULT;
 
 const STEPS: u64 = 100_000;
 

@@ -1,7 +1,8 @@
 //! Designs that test the edges of a proof and of the plan. Each broken one has a witness, which the search is not told.
 
 use super::*;
-use faultline_search::default_search::{Options, STEPS_DEFAULT};
+use faultline_search::STEPS_DEFAULT;
+use faultline_search::default_search::Options;
 
 /// A design, its settings, and faults inside its assumptions that violate its first property.
 type Case = (&'static str, &'static str, &'static str);

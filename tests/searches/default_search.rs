@@ -17,9 +17,10 @@ use faultline_catalogue::CATALOGUE;
 use faultline_scenario::catalogue::Listed;
 use faultline_scenario::link::Link;
 use faultline_scenario::run::Run;
+use faultline_search::Request;
 use faultline_search::default_search::DefaultSearchReport;
-use faultline_search::default_search::{Request, Search, Status};
-use faultline_search::fault_injection::{Counterexample, SearchRequest};
+use faultline_search::default_search::{Search, Status};
+use faultline_search::fault_injection::Counterexample;
 use faultline_search::markdown::Review;
 use faultline_search::{Search as _, Verdict, Verdicts};
 use faultline_sim::time::{Instant, Span};
@@ -257,7 +258,7 @@ mod release {
         for protocol in ["paxos", "multi-paxos", "raft"].map(|id| KNOWN.protocol(id).expect("a protocol")) {
             for parameter in protocol.parameters() {
                 for mistake in parameter.mistakes() {
-                    let (scenario, _) = SearchRequest::of_mistake(KNOWN, protocol, parameter, mistake);
+                    let (scenario, _) = Request::of_mistake(KNOWN, protocol, parameter, mistake);
                     count += 1;
                     if !finds(&Link::of(scenario), mistake.breaks.as_slice()) {
                         missed.push(format!("{}?{}={}", protocol.id(), parameter.key, mistake.key));

@@ -5,10 +5,10 @@ use faultline_check::search::{End, Finding, Options, Outcome};
 use faultline_check::state_space::{Budget, StateSpace, TimerRule, WorldState};
 use faultline_scenario::Scenario;
 use faultline_scenario::run::Run;
+use faultline_search::Limits;
+use faultline_search::Request;
 use faultline_search::fault_injection::Found;
-use faultline_search::model_check::{
-    Bounds, CheckRequest, ModelCheckReport, OrderSearch, VerdictSummary, in_order, shown, state_space,
-};
+use faultline_search::model_check::{ModelCheckReport, OrderSearch, in_order, shown, state_space};
 use faultline_sim::fault_kind::FaultKind;
 use faultline_sim::trace::Ending;
 
@@ -116,34 +116,39 @@ fn only_violations_have_counterexamples() {
 }
 
 /// Runs a request to completion, in slices.
-fn report(request: &CheckRequest) -> ModelCheckReport {
-    let mut search = OrderSearch::new(request.validate(KNOWN).unwrap_or_else(|bad| panic!("{}", bad.sentence())));
+fn report(request: &Request) -> ModelCheckReport {
+    let mut search = OrderSearch::new(request.model(KNOWN).unwrap_or_else(|bad| panic!("{}", bad.sentence())));
     let mut slices = 1;
     while !search.run_batch() {
         let report = ModelCheckReport::of(&search);
-        assert_eq!((report.end, report.verdicts.len()), (None, 0), "the search is still running: {}", report.sentence);
+        assert_eq!(
+            (report.end, report.verdicts.rows.len()),
+            (None, 0),
+            "the search is still running: {}",
+            report.sentence
+        );
         slices += 1;
     }
     assert!(slices > 2, "the search should take several slices");
     ModelCheckReport::of(&search)
 }
 
-fn request(link: &str, faults: &str) -> CheckRequest {
-    CheckRequest { faults: faults.to_owned(), ..CheckRequest::of(&crate::searches::link(link)) }
+fn request(link: &str, faults: &str) -> Request {
+    Request::of(&crate::searches::link(link)).with_faults(faults)
 }
 
 #[test]
 fn a_sliced_search_has_the_same_coverage_and_reports_it() {
     let search_request = request("1/2pc?participants=2", "crash=1");
     let search_report = report(&search_request);
-    let parameters = search_request.validate(KNOWN).unwrap_or_else(|bad| panic!("{}", bad.sentence()));
+    let parameters = search_request.model(KNOWN).unwrap_or_else(|bad| panic!("{}", bad.sentence()));
     let report = faultline_check::search::Search::new(&parameters.state_space, parameters.options).run();
     assert_eq!(
         (search_report.states, search_report.generated, search_report.depth),
         (report.distinct, report.generated, report.depth)
     );
     assert!(
-        search_report.verdicts.iter().all(|verdict| verdict.summary == VerdictSummary::Holds),
+        search_report.verdicts.is_complete() && !search_report.verdicts.has_violation(),
         "{:?}",
         search_report.verdicts
     );
@@ -163,7 +168,7 @@ fn a_sliced_search_has_the_same_coverage_and_reports_it() {
 fn a_sliced_search_links_to_its_counterexample() {
     let search_report = report(&request("1/3pc?participants=2", "crash=1"));
     let broken = search_report.broken().expect("a violated property");
-    let opens = broken.opens.as_ref().expect("a counterexample");
+    let opens = broken.counterexample.as_ref().expect("a counterexample");
     let link = crate::searches::link(&opens.link);
     assert_eq!(opens.added.len(), link.scenario.faults.len());
     let run = Run::of(link.scenario);
@@ -173,22 +178,22 @@ fn a_sliced_search_links_to_its_counterexample() {
 
 #[test]
 fn the_report_names_the_limit_reached() {
-    let bounds = Bounds { states_max: 1_000, ..Bounds::default() };
-    let search_report = report(&CheckRequest { bounds, ..request("1/2pc?participants=2", "crash=2,drop=2") });
+    let limits = Limits { states_max: 1_000, ..Limits::default() };
+    let search_report = report(&Request { limits, ..request("1/2pc?participants=2", "crash=2,drop=2") });
     assert_eq!(search_report.end, Some(End::States));
     assert!(
         search_report.sentence.en.starts_with("Incomplete: the search reached its state limit after 1,000 states"),
         "{}",
         search_report.sentence
     );
-    assert!(search_report.verdicts.iter().all(|verdict| verdict.summary == VerdictSummary::Undecided));
+    assert!(search_report.verdicts.rows.iter().all(|row| !row.is_complete));
 }
 
 #[test]
 fn timed_faults_and_unknown_names_are_rejected() {
     for faults in ["delay", "jump=1", "nonsense"] {
-        assert!(request("1/2pc", faults).validate(KNOWN).is_err(), "{faults}");
+        assert!(request("1/2pc", faults).model(KNOWN).is_err(), "{faults}");
     }
-    let unknown = CheckRequest { properties: vec!["nonsense".to_owned()], ..request("1/2pc", "") };
-    assert!(unknown.validate(KNOWN).is_err());
+    let unknown = Request { properties: vec!["nonsense".to_owned()], ..request("1/2pc", "") };
+    assert!(unknown.model(KNOWN).is_err());
 }

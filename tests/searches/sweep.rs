@@ -4,7 +4,6 @@ use crate::searches::KNOWN;
 use faultline_link::parsing::InputSlice;
 use faultline_scenario::link::Link;
 use faultline_scenario::run::Run;
-use faultline_search::default_search;
 use faultline_search::share::Share;
 use faultline_search::sweep::{Axis, Dimension, Grid, Outcome, Request, Sweep, VALUES_MAX};
 use faultline_sim::time::Span;
@@ -137,7 +136,7 @@ mod release {
             ),
         ] {
             let property = Some(property.to_owned());
-            let steps_max = default_search::STEPS_DEFAULT;
+            let steps_max = faultline_search::STEPS_DEFAULT;
             let request = Request { property, steps_max, ..request(link, &[axis]) };
             let grid = swept(&request, Share::WHOLE);
             assert_eq!(grid.count(|outcome| matches!(outcome, Outcome::Violated(_))), 2, "{link}: {grid:?}");

@@ -3,7 +3,8 @@
 use super::KNOWN;
 use faultline_catalogue::CATALOGUE;
 use faultline_scenario::link::Link;
-use faultline_search::fault_injection::{SearchRequest, StopCondition};
+use faultline_search::Request;
+use faultline_search::fault_injection::StopCondition;
 use faultline_search::share::Share;
 use faultline_sim::time::{Instant, Span};
 use faultline_worker::merge::PartialResult;
@@ -28,15 +29,15 @@ fn answer(task: &Task, workers: u8) -> TaskResult {
     }
 }
 
-fn request(link: &str, property: &str, faults: &str, at_most: u8, stop_condition: StopCondition) -> SearchRequest {
+fn request(link: &str, property: &str, faults: &str, at_most: u8, stop_condition: StopCondition) -> Request {
     let link = Link::read(link, KNOWN).unwrap_or_else(|bad| panic!("{}", bad.sentence()));
     let properties = if property.is_empty() { Vec::new() } else { vec![property.to_owned()] };
-    SearchRequest {
+    Request {
         properties,
-        faults: faults.to_owned(),
+        faults: Some(faults.to_owned()),
         at_most: Some(at_most),
-        stop_condition,
-        ..SearchRequest::of(&link)
+        keeps_going: stop_condition == StopCondition::Each,
+        ..Request::of(&link)
     }
 }
 
@@ -54,7 +55,7 @@ fn search_results_do_not_depend_on_the_worker_count() {
     let raft = *CATALOGUE.iter().find(|protocol| protocol.id() == "raft").expect("Raft");
     let parameter = raft.parameters().iter().find(|parameter| parameter.key == "mistake").expect("its mistakes");
     for mistake in parameter.mistakes().filter(|mistake| ["votes-twice", "length-only"].contains(&mistake.key)) {
-        let (_, search_request) = SearchRequest::of_mistake(KNOWN, raft, parameter, mistake);
+        let (_, search_request) = Request::of_mistake(KNOWN, raft, parameter, mistake);
         assert_same_results(&Task::SearchFaults(search_request), mistake.key);
     }
     for (link, property, faults, at_most, stop_condition) in [

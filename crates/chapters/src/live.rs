@@ -14,11 +14,11 @@ use faultline_scenario::untriggered::{untriggered, warning};
 use faultline_scenario::window::told;
 use faultline_scenario::words::Words;
 use faultline_search::Search as _;
-use faultline_search::default_search::{self, Coverage, DefaultSearchReport, ExplainedCounterexample, Request};
-use faultline_search::fault_injection::{
-    self, Counterexample, FaultInjectionReport, SearchRequest, SearchStatus, in_words,
-};
+use faultline_search::default_search::{Coverage, DefaultSearchReport, ExplainedCounterexample};
+use faultline_search::fault_injection;
+use faultline_search::fault_injection::{Counterexample, FaultInjectionReport, SearchStatus, in_words};
 use faultline_search::verdicts::{ASSUMPTIONS, BEYOND, Beyond, NOT_CHECKED, Row, Verdicts};
+use faultline_search::{Request, default_search};
 use faultline_sim::driver::Limits;
 use faultline_sim::fault::Fault;
 use faultline_text::Text;
@@ -139,11 +139,11 @@ impl Search<'_> {
         if self.faults == Search::ONLY_THE_RUN {
             return Ok(Outcome::of_run(asking(self.run, self.property, catalogue)?));
         }
-        let request = SearchRequest {
+        let request = Request {
             properties: vec![self.property.to_owned()],
-            faults: self.faults.to_owned(),
+            faults: Some(self.faults.to_owned()),
             at_most: Some(self.at_most),
-            ..SearchRequest::of(&asking(self.run, self.property, catalogue)?)
+            ..Request::of(&asking(self.run, self.property, catalogue)?)
         };
         let mut search = fault_injection::Search::new(request.parameters(catalogue)?);
         let mut drawn = 0;

@@ -4,11 +4,11 @@ use super::conclusion::Coverage;
 use super::options::{self, Parsed};
 use super::search_report::{Bounds, MEGABYTES_DEFAULT, Replay, SearchResult, hit_limit};
 use super::timed_check::TimedCheck;
-use super::{Conclusion, Failure, checked_property, help, timed_check, verdicts};
+use super::{Conclusion, Failure, checked_property, help, progress, timed_check, verdicts};
 use clap::parser::ValueSource;
 use clap::{ArgMatches, Command};
-use faultline_check::search::{End, Finding, Outcome};
-use faultline_check::state_space::{self, Asymmetry, TimerRule};
+use faultline_check::search::{End, Outcome};
+use faultline_check::state_space::{Asymmetry, StateSpace, TimerRule};
 use faultline_check::{Property, PropertyKind};
 use faultline_protocol::Protocol;
 use faultline_scenario::Scenario;
@@ -17,10 +17,10 @@ use faultline_scenario::assumptions::statement;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::Link;
 use faultline_scenario::words::Words;
-use faultline_search::default_search::DefaultSearchReport;
+use faultline_search::default_search::{DefaultSearchReport, Search as DefaultSearch};
 use faultline_search::fault_injection::{Budget, Found};
-use faultline_search::model_check;
-use faultline_search::{Search as _, Verdicts, default_search, follow_up};
+use faultline_search::model_check::{self, Model};
+use faultline_search::{Request, Search as _, Stages, Verdicts};
 use faultline_sim::payload::Subject;
 use faultline_sim::topology::Topology;
 use faultline_sim::trace::NodeId;
@@ -32,16 +32,26 @@ use std::io::Write;
 /// The untimed model's default limit on work.
 const STATES_DEFAULT: u32 = 1_000_000;
 
-struct Request {
+/// The command's arguments.
+struct Check {
+    /// With the settings of `--set`.
     scenario: Scenario,
+    /// It names only the properties of `--property`.
+    request: Request,
+    /// What the untimed model checks.
     properties: Vec<&'static Property>,
-    rule: TimerRule,
     partial_order: bool,
     symmetry: bool,
-    budget: state_space::Budget,
-    /// The same as the user wrote it.
-    chosen: Budget,
+    /// Whether an option selects the untimed model, and no search in time.
+    is_untimed: bool,
     bounds: Bounds,
+}
+
+/// A finished search of the untimed model.
+struct Untimed {
+    budget: Budget,
+    result: SearchResult,
+    verdicts: Verdicts,
 }
 
 pub(super) fn command() -> Command {
@@ -94,134 +104,189 @@ pub(super) fn check(
     arguments: &ArgMatches,
     out: &mut dyn Write,
 ) -> Result<Conclusion, Failure> {
-    let Request { scenario, properties, rule, partial_order, symmetry, budget, chosen, bounds } =
-        Request::read(scenario, arguments)?;
-    let source = scenario.protocol.source();
-    let is_given = |name| arguments.value_source(name) == Some(ValueSource::CommandLine);
-    let named = properties.iter().filter(|_| is_given("property")).map(|property| property.id.to_owned()).collect();
-    let fault_free = Scenario { faults: Vec::new(), schedule: None, ..scenario.clone() };
-    let request = default_search::Request { properties: named, ..default_search::Request::of(&Link::of(fault_free)) };
-    let is_assumed = !is_given("faults");
-    let is_untimed = ["timers", "partial-order", "symmetry", "exact", "depth"].into_iter().any(is_given);
+    let check = Check::read(scenario, arguments)?;
+    let Check { scenario, request, bounds, .. } = &check;
+    let is_program = scenario.protocol.source().is_some();
+    let is_assumed = request.faults.is_none();
 
     // Only the search in time has every assumed fault, so it comes first. It needs a property that a run can violate.
-    let is_breakable = source.is_some() || properties.iter().any(|property| property.kind != PropertyKind::Sometimes);
+    let is_breakable = is_program || check.properties.iter().any(|property| property.kind != PropertyKind::Sometimes);
     let mut sampled = None;
-    if is_assumed && !is_untimed && is_breakable {
-        let timed = TimedCheck::of(&scenario, &request, &bounds, catalogue)?;
-        if source.is_some() || timed.is_decisive() {
-            return timed.write(&scenario, &bounds, arguments.get_flag("verbose"), catalogue, out);
+    if is_assumed && !check.is_untimed && is_breakable {
+        let timed = TimedCheck::of(scenario, request, bounds, catalogue)?;
+        if is_program || timed.is_decisive() {
+            return timed.write(scenario, bounds, arguments.get_flag("verbose"), catalogue, out);
         }
         sampled = Some(timed.report);
     }
 
-    let faults = chosen.write(&scenario.protocol.topology(&scenario.values));
-    let total = budget.in_all();
-    let all = model_check::state_space(&scenario, properties, rule, budget);
-    let all = if bounds.json { all } else { all.with_names(DisplayNames::of(&scenario)) };
-    let mut space = if partial_order {
-        all.with_partial_order_reduction().ok_or_else(|| liveness_conflict("--partial-order"))?
-    } else {
-        all
-    };
-    if symmetry {
-        let nodes = scenario.protocol.interchangeable(&scenario.values);
-        space = space.with_symmetry(&nodes).map_err(|asymmetry| symmetry_conflict(&scenario, asymmetry))?;
-    }
-    let mut findings = Vec::new();
-    let mut result = SearchResult::measure::<Failure>(&bounds, |watch| {
-        let is_at_limit = || source.is_some_and(|source| source.limit(&scenario.values).is_some());
-        let watch = &mut |progress| watch(progress).or_else(|| is_at_limit().then_some(End::Cancelled));
-        let mut report = model_check::run(&space, bounds.options(STATES_DEFAULT), watch);
-        model_check::discard_results_of_limits(&scenario, &mut report);
-        findings.clone_from(&report.findings);
-        Ok(report.without_states())
-    })?;
-    if let Some(conflict) = model_check::timer_conflict(&scenario, rule)
-        && !findings.iter().all(|finding| finding.outcome.is_broken())
-    {
-        return Err(Failure::Input(format!("no counterexample was found, but that proves nothing: {conflict}")));
-    }
-    let found: Vec<_> = findings.iter().map(|finding| model_check::shown(&scenario, &space, finding)).collect();
-    let replay = |found: &Found| Replay { link: found.link().to_string(), order_only: found.is_order_only() };
-    result.replays = found.iter().map(|found| found.as_ref().map(replay)).collect();
-    let mut verdicts = model_check::verdicts(&scenario, &chosen, rule, &result.report, &found);
+    let mut untimed = check.search_untimed(catalogue)?;
     if is_assumed {
-        verdicts = under_assumptions(verdicts, &scenario, &model_check::left_out(&chosen, rule), sampled);
-    } else if source.is_some()
-        && !is_untimed
-        && let Some(mut second) = follow_up::search(&scenario, &request, &chosen, &verdicts, catalogue)
-    {
-        timed_check::run(&mut second, &bounds);
-        verdicts = follow_up::merged(&scenario, verdicts, second.verdicts());
+        let gaps = model_check::left_out(&untimed.budget, request.timers);
+        add_assumptions(&mut untimed.verdicts, scenario, &gaps, sampled.as_ref());
     }
-    let coverage = Coverage::Exhaustive { stopped_at_limit: hit_limit(result.report.end) };
-    let conclusion = Conclusion::of_search(&verdicts, &scenario, coverage);
-    let is_violated = |finding: &&Finding<()>| matches!(finding.outcome, Outcome::Violated { .. });
-    let refuted: Vec<&str> = result.report.findings.iter().filter(is_violated).map(|finding| finding.id).collect();
-    let later = || verdicts.rows.iter().filter(|row| !refuted.contains(&&*row.property));
-    let id = scenario.protocol.id();
-    let rule = match rule {
-        TimerRule::WhenIdle => "patient",
-        TimerRule::Any => "any",
+
+    // The search in time has the last word: the one that came first, or for a program one with the chosen faults.
+    untimed.verdicts = {
+        let follows = is_program && !is_assumed && !check.is_untimed;
+        let mut stages = Stages::new(scenario, &mut untimed.verdicts).then(|_| Some(sampled?.verdicts));
+        if follows {
+            stages = stages.then(|earlier| DefaultSearch::following(earlier, &untimed.budget, request, catalogue));
+        }
+        // A stage that is over takes no time, so the limit must not skip it.
+        progress::finish_in_time(&mut stages, &|| follows && bounds.is_out_of_time());
+        stages.verdicts()
     };
-    let limit = |allowance: &str| allowance.split_once('=').map(|(kind, limit)| (kind.to_owned(), limit.to_owned()));
+
+    let coverage = Coverage::Exhaustive { stopped_at_limit: hit_limit(untimed.result.report.end) };
+    let conclusion = Conclusion::of_search(&untimed.verdicts, scenario, coverage);
     if bounds.json {
-        let number = |(kind, limit): (String, String)| (kind, limit.parse::<u8>().unwrap_or(0).into());
-        let faults: Map<String, Value> = faults.split(',').filter_map(limit).map(number).collect();
-        later().for_each(|row| timed_check::correct(&mut result, row, catalogue));
-        let mut object = result.to_json();
-        object.insert("protocol".to_owned(), id.into());
-        object.insert("timers".to_owned(), rule.into());
-        object.insert("partial_order".to_owned(), partial_order.into());
-        object.insert("symmetry".to_owned(), symmetry.into());
-        object.insert("faults".to_owned(), faults.into());
-        object.insert("at_most".to_owned(), total.into());
-        let mut object = Value::Object(object);
-        verdicts::add_to_json(&verdicts, &mut object);
-        writeln!(out, "{object}")?;
+        writeln!(out, "{}", check.to_json(untimed, catalogue))?;
     } else {
-        let faults = if faults.is_empty() { "none".to_owned() } else { faults.replace(',', ", ") };
-        writeln!(out, "protocol    {id}, untimed, timers {rule}")?;
-        let origin = if is_assumed && total > 0 { ", as assumed; restarts are free" } else { "" };
-        writeln!(out, "faults      {faults}; at most {total} in total{origin}")?;
-        if partial_order {
-            writeln!(out, "reduction   partial order: independent actions are explored in one order only")?;
-        }
-        if symmetry {
-            writeln!(out, "reduction   symmetry: states that differ only by a permutation of nodes are merged")?;
-        }
-        if !scenario.faults.is_empty() {
-            writeln!(out, "ignored     the scenario's own faults")?;
-        }
-        result.write_statistics(out)?;
-        writeln!(out)?;
-        verdicts::write_rows(&verdicts, out)?;
-        result.write_findings(&|finding| refuted.contains(&finding.id), catalogue, out)?;
-        later().try_for_each(|row| verdicts::write_counterexample(row, catalogue, out))?;
-        verdicts::write_scope(&verdicts, &scenario, out)?;
-        if matches!(conclusion, Ok(Conclusion::NotChecked)) && hit_limit(result.report.end) {
-            if is_assumed && total > 0 {
-                writeln!(out, "Fewer faults need fewer states: choose them with --faults, such as --faults drop=1.")?;
-            }
-            result.write_advice(out)?;
-        }
+        check.write(&untimed, matches!(conclusion, Ok(Conclusion::NotChecked)), catalogue, out)?;
     }
     conclusion
 }
 
-/// The untimed model's verdicts with the assumptions, and with those of the search in time that has sampled its `gaps`.
-fn under_assumptions(
-    mut untimed: Verdicts,
-    scenario: &Scenario,
-    gaps: &[Text],
-    sampled: Option<DefaultSearchReport>,
-) -> Verdicts {
+impl Check {
+    fn search_untimed(&self, catalogue: Catalogue) -> Result<Untimed, Failure> {
+        let properties = self.properties.iter().map(|property| property.id.to_owned()).collect();
+        let request = Request { properties, ..self.request.clone() };
+        let Model { scenario, state_space, budget, .. } = Model::of(&request, self.symmetry, catalogue)?;
+        let space = self.reduced(state_space)?;
+
+        let mut findings = Vec::new();
+        let mut result = SearchResult::measure::<Failure>(&self.bounds, |watch| {
+            // A program that has reached a limit of the interpreter does nothing more, so its further states mean nothing.
+            let source = scenario.protocol.source();
+            let is_at_limit = || source.is_some_and(|source| source.limit(&scenario.values).is_some());
+            let watch = &mut |progress| watch(progress).or_else(|| is_at_limit().then_some(End::Cancelled));
+            let mut report = model_check::run(&space, self.bounds.options(STATES_DEFAULT), watch);
+            model_check::discard_results_of_limits(&scenario, &mut report);
+            findings.clone_from(&report.findings);
+            Ok(report.without_states())
+        })?;
+        if let Some(conflict) = model_check::timer_conflict(&scenario, request.timers)
+            && !findings.iter().all(|finding| finding.outcome.is_broken())
+        {
+            return Err(Failure::Input(format!("no counterexample was found, but that proves nothing: {conflict}")));
+        }
+
+        let found: Vec<_> = findings.iter().map(|finding| model_check::shown(&scenario, &space, finding)).collect();
+        let replay = |found: &Found| Replay { link: found.link().to_string(), order_only: found.is_order_only() };
+        result.replays = found.iter().map(|found| found.as_ref().map(replay)).collect();
+        let verdicts = model_check::verdicts(&scenario, &budget, request.timers, &result.report, &found);
+        Ok(Untimed { budget, result, verdicts })
+    }
+
+    fn reduced(&self, mut space: StateSpace) -> Result<StateSpace, Failure> {
+        let scenario = &self.scenario;
+        if !self.bounds.json {
+            space = space.with_names(DisplayNames::of(scenario));
+        }
+        if self.partial_order {
+            space = space.with_partial_order_reduction().ok_or_else(|| liveness_conflict("--partial-order"))?;
+        }
+        if self.symmetry {
+            let nodes = scenario.protocol.interchangeable(&scenario.values);
+            space = space.with_symmetry(&nodes).map_err(|asymmetry| symmetry_conflict(scenario, asymmetry))?;
+        }
+        Ok(space)
+    }
+
+    fn faults(&self, untimed: &Untimed) -> String {
+        untimed.budget.write(&self.scenario.protocol.topology(&self.scenario.values))
+    }
+
+    fn timers(&self) -> &'static str {
+        match self.request.timers {
+            TimerRule::WhenIdle => "patient",
+            TimerRule::Any => "any",
+        }
+    }
+
+    fn to_json(&self, mut untimed: Untimed, catalogue: Catalogue) -> Value {
+        let mut faults = Map::new();
+        for (kind, limit) in self.faults(&untimed).split(',').filter_map(|allowance| allowance.split_once('=')) {
+            faults.insert(kind.to_owned(), limit.parse::<u8>().unwrap_or(0).into());
+        }
+        for row in &untimed.verdicts.rows {
+            if !untimed.refutes(&row.property) {
+                timed_check::correct(&mut untimed.result, row, catalogue);
+            }
+        }
+
+        let mut object = Value::Object(untimed.result.to_json());
+        object["protocol"] = self.scenario.protocol.id().into();
+        object["timers"] = self.timers().into();
+        object["partial_order"] = self.partial_order.into();
+        object["symmetry"] = self.symmetry.into();
+        object["faults"] = faults.into();
+        object["at_most"] = untimed.budget.in_all().into();
+        verdicts::add_to_json(&untimed.verdicts, &mut object);
+        object
+    }
+
+    fn write(
+        &self,
+        untimed: &Untimed,
+        is_undecided: bool,
+        catalogue: Catalogue,
+        out: &mut dyn Write,
+    ) -> Result<(), Failure> {
+        let Untimed { budget, result, verdicts } = untimed;
+        let faults_max = budget.in_all();
+        let has_assumed_faults = self.request.faults.is_none() && faults_max > 0;
+        let faults = self.faults(untimed).replace(',', ", ");
+        let faults = if faults.is_empty() { Budget::NONE } else { &faults };
+        let origin = if has_assumed_faults { ", as assumed; restarts are free" } else { "" };
+
+        writeln!(out, "protocol    {}, untimed, timers {}", self.scenario.protocol.id(), self.timers())?;
+        writeln!(out, "faults      {faults}; at most {faults_max} in total{origin}")?;
+        if self.partial_order {
+            writeln!(out, "reduction   partial order: independent actions are explored in one order only")?;
+        }
+        if self.symmetry {
+            writeln!(out, "reduction   symmetry: states that differ only by a permutation of nodes are merged")?;
+        }
+        if !self.scenario.faults.is_empty() {
+            writeln!(out, "ignored     the scenario's own faults")?;
+        }
+        result.write_statistics(out)?;
+        writeln!(out)?;
+
+        verdicts::write_rows(verdicts, out)?;
+        result.write_findings(&|finding| untimed.refutes(finding.id), catalogue, out)?;
+        for row in verdicts.rows.iter().filter(|row| !untimed.refutes(&row.property)) {
+            verdicts::write_counterexample(row, catalogue, out)?;
+        }
+        verdicts::write_scope(verdicts, &self.scenario, out)?;
+
+        if is_undecided && hit_limit(result.report.end) {
+            if has_assumed_faults {
+                writeln!(out, "Fewer faults need fewer states: choose them with --faults, such as --faults drop=1.")?;
+            }
+            result.write_advice(out)?;
+        }
+        Ok(())
+    }
+}
+
+impl Untimed {
+    /// Whether the untimed model itself violates the property.
+    fn refutes(&self, property: &str) -> bool {
+        let mut findings = self.result.report.findings.iter();
+        findings.any(|finding| finding.id == property && matches!(finding.outcome, Outcome::Violated { .. }))
+    }
+}
+
+/// Adds the assumptions to the untimed model's verdicts. Its `gaps` are only notes if a search in time has sampled them.
+fn add_assumptions(untimed: &mut Verdicts, scenario: &Scenario, gaps: &[Text], sampled: Option<&DefaultSearchReport>) {
     untimed.assumptions = Some(statement(&Scenario { faults: Vec::new(), ..scenario.clone() }));
     let Some(sampled) = sampled else {
         let stops = in_force(scenario, &scenario.protocol.topology(&scenario.values)).stops;
         untimed.left_out.extend((stops > 0).then_some(Text::new("nodes that stay down", "一直宕机的节点")));
-        return untimed;
+        return;
     };
 
     untimed.left_out.retain(|what| !gaps.contains(what));
@@ -234,7 +299,6 @@ fn under_assumptions(
         "Every kind of assumed fault was also sampled in time, in {runs}. That is not a proof.",
         "另在 {number} 次计时运行中抽样尝试了假设内的各类故障，但这不是证明。"
     ));
-    follow_up::merged(scenario, untimed, sampled.verdicts)
 }
 
 /// Names for readers. JSON keeps the IDs that links use.
@@ -285,40 +349,49 @@ fn symmetry_conflict(scenario: &Scenario, asymmetry: Asymmetry) -> Failure {
     Failure::Input(format!("--symmetry does not apply: {why}"))
 }
 
-impl Request {
-    fn read(mut scenario: Scenario, arguments: &ArgMatches) -> Result<Request, Failure> {
-        let symmetry = arguments.get_flag("symmetry");
-        let ids = arguments.texts("property");
-        let partial_order = arguments.get_flag("partial-order");
+impl Check {
+    fn read(mut scenario: Scenario, arguments: &ArgMatches) -> Result<Check, Failure> {
         for setting in arguments.texts("set") {
             set(&mut scenario, setting).map_err(Failure::Input)?;
         }
         if let Some(conflict) = scenario.protocol.conflict(&scenario.values) {
             return Err(Failure::Input(conflict.en.to_string()));
         }
+
+        let ids = arguments.texts("property");
+        let symmetry = arguments.get_flag("symmetry");
+        let partial_order = arguments.get_flag("partial-order");
         let mut properties = properties(&scenario, &ids).map_err(Failure::Input)?;
         if (partial_order || symmetry) && ids.is_empty() {
             properties.retain(|property| property.kind != PropertyKind::Eventually);
         }
-        let topology = scenario.protocol.topology(&scenario.values);
-        let (chosen, budget) = match arguments.text("faults") {
-            Some(text) => {
-                let chosen = Budget::read(text, None, scenario.protocol, &topology)?;
-                let budget =
-                    model_check::faults(&chosen).map_err(|sentence| Failure::Input(sentence.en.into_owned()))?;
-                (chosen, budget)
-            }
-            None => model_check::assumed_faults(&scenario, symmetry),
-        };
-        let rule = *arguments.value("timers");
-        let bounds = Bounds::read(arguments);
+
+        let timers = *arguments.value("timers");
         let is_expiry_free = |property: &&Property| scenario.protocol.expiry_free_properties().contains(&property.id);
-        if let Some(conflict) = model_check::timer_conflict(&scenario, rule)
+        if let Some(conflict) = model_check::timer_conflict(&scenario, timers)
             && !properties.iter().all(is_expiry_free)
         {
             return Err(Failure::Input(conflict.en.into_owned()));
         }
-        Ok(Request { scenario, properties, rule, partial_order, symmetry, budget, chosen, bounds })
+
+        let fault_free = Scenario { faults: Vec::new(), schedule: None, ..scenario.clone() };
+        let request = Request {
+            properties: properties.iter().filter(|_| !ids.is_empty()).map(|property| property.id.to_owned()).collect(),
+            faults: arguments.text("faults").map(str::to_owned),
+            timers,
+            ..Request::of(&Link::of(fault_free))
+        };
+        let is_given = |name| arguments.value_source(name) == Some(ValueSource::CommandLine);
+        let is_untimed = ["timers", "partial-order", "symmetry", "exact", "depth"].into_iter().any(is_given);
+        Ok(Check {
+            scenario,
+            request,
+            properties,
+            partial_order,
+            symmetry,
+            is_untimed,
+            bounds: Bounds::read(arguments),
+        })
     }
 }
 

@@ -7,9 +7,10 @@ use super::{Failure, open, steps};
 use clap::{Arg, ArgMatches};
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::{Link, Picture};
+use faultline_search::STEPS_DEFAULT;
 use faultline_search::Verdicts;
 use faultline_search::brief::{Brief, NextStep};
-use faultline_search::default_search::{DefaultSearchReport, STEPS_DEFAULT};
+use faultline_search::default_search::DefaultSearchReport;
 use faultline_search::fault_injection::Counterexample;
 use std::io::Write;
 

@@ -3,16 +3,15 @@
 use super::conclusion::Coverage;
 use super::explore::{Options, per_second, property};
 use super::memory::Memory;
-use super::progress::{Progress, STEPS_PER_REPORT};
+use super::progress;
 use super::verdicts::Printing;
 use super::{Conclusion, Failure, counterexample, verdicts};
 use faultline_export::json;
 use faultline_scenario::Scenario;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::{Link, Position};
-use faultline_search::Search as _;
-use faultline_search::default_search::{DefaultSearchReport, KindCoverage, Request, STEPS_DEFAULT, Search, Status};
-use faultline_text::counted;
+use faultline_search::default_search::{DefaultSearchReport, KindCoverage, Search, Status};
+use faultline_search::{Request, STEPS_DEFAULT};
 use serde_json::{Value, json};
 use std::io::Write;
 use std::time::Duration;
@@ -60,23 +59,12 @@ pub(super) fn request(link: &Link, properties: &[&str], options: &Options) -> Re
     })
 }
 
-pub(super) fn show(search: &Search, progress: &Progress) {
-    progress.show(|| {
-        let states = search.statistics().map_or(0, |checker| checker.states);
-        let states = if states == 0 { String::new() } else { format!(", {}", counted(states, "state")) };
-        format!("Searching: {}{states}", counted(search.runs(), "run"))
-    });
-}
-
 impl Searched {
     pub fn of(request: &Request, catalogue: Catalogue) -> Result<Searched, Failure> {
         let memory = Memory::watch();
         let start = Instant::now();
         let mut search = Search::new(request, catalogue)?;
-        let progress = Progress::start();
-        while !search.advance(STEPS_PER_REPORT) {
-            show(&search, &progress);
-        }
+        progress::finish(&mut search);
         let report = search.report();
         let elapsed = start.elapsed();
         let peak_memory_bytes = memory.peak_bytes();

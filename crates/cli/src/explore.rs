@@ -3,7 +3,7 @@
 use super::conclusion::{Coverage, Requirement};
 use super::memory::Memory;
 use super::options::{self, Parsed};
-use super::progress::{self, STEPS_PER_REPORT};
+use super::progress;
 use super::{
     Conclusion, Failure, checked_property, counterexample, default_search, designs, help, open_searchable, random_walk,
     sql, verdicts,
@@ -14,12 +14,11 @@ use faultline_export::json;
 use faultline_scenario::Scenario;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::{Link, Position};
-use faultline_search::default_search::{Request, STEPS_DEFAULT};
-use faultline_search::fault_injection::{
-    BY_ORDER, Budget, Counterexample, FAULTS_IN_ALL_MAX, Progress, Search, SearchParameters, SearchStatus,
-    StopCondition,
-};
-use faultline_search::{Search as _, follow_up};
+use faultline_search::BY_ORDER;
+use faultline_search::default_search::Search as DefaultSearch;
+use faultline_search::fault_injection::{FAULTS_IN_ALL_MAX, Progress, Search, SearchParameters, SearchStatus};
+use faultline_search::{Limits, Search as _, Stages};
+use faultline_search::{Request, STEPS_DEFAULT};
 use faultline_text::{Text, grouped};
 use serde_json::{Value, json};
 use std::io::Write;
@@ -54,10 +53,8 @@ pub(super) const STEPS_MAX: u64 = 1_000_000_000_000;
 
 /// The default budget of an exhaustive search.
 const STEPS_EXHAUSTIVE: u64 = 100_000_000;
-/// How long an exhaustive search goes on after a violation. The verdict on the protocol is known by then, and covering
-/// the whole budget for the other properties can take hours.
+/// How long it goes on after a violation.
 const STEPS_AFTER_VIOLATION: u64 = 5_000_000;
-const STEPS_PER_LIMIT_CHECK: u32 = 1_000;
 
 pub(super) fn input_error(message: String) -> Failure {
     Failure::Input(message)
@@ -155,10 +152,15 @@ impl<'a> Options<'a> {
         self.method == Method::Default && self.from.is_none()
     }
 
-    /// The step count at which an exhaustive search stops, given that of its latest violation.
-    fn step_limit(&self, violated_at: Option<u64>) -> u64 {
-        let after_violation = violated_at.map_or(u64::MAX, |steps| steps + STEPS_AFTER_VIOLATION);
-        self.steps.unwrap_or(after_violation.min(STEPS_EXHAUSTIVE))
+    fn limits(&self) -> Limits {
+        match self.steps {
+            Some(steps_max) => Limits { steps_max, ..Limits::default() },
+            None => Limits {
+                steps_max: STEPS_EXHAUSTIVE,
+                steps_after_violation: STEPS_AFTER_VIOLATION,
+                ..Limits::default()
+            },
+        }
     }
 
     /// The link to search.
@@ -177,39 +179,34 @@ impl<'a> Options<'a> {
         Ok(link)
     }
 
-    fn follow_up(&self, first: &SearchParameters) -> Request {
-        let named = first.properties.iter().filter(|_| !self.properties.is_empty());
-        let properties = named.map(|property| property.id.to_owned()).collect();
-        let request = Request { from: first.from, properties, ..Request::of(&Link::of(first.scenario.clone())) };
-        match self.steps {
+    /// The request of an exhaustive search. Its budget in steps is that of the stage that follows.
+    fn request(&self, link: &Link) -> Result<Request, Failure> {
+        let request = Request {
+            from: link.at.and_then(Position::last_complete_instant),
+            faults: self.faults.map(str::to_owned),
+            at_most: self.at_most,
+            keeps_going: true,
+            limits: self.limits(),
+            ..default_search::default_request(link, &self.properties)?
+        };
+        Ok(match self.steps {
             Some(steps_max) => Request { steps_max, ..request },
             None if self.requirement >= Requirement::Complete => request.longer(),
             None => request,
-        }
+        })
     }
 
-    fn request(&self, catalogue: Catalogue) -> Result<SearchParameters, Failure> {
-        let Link { scenario, at, .. } = self.link(catalogue)?;
-        let from = at.and_then(Position::last_complete_instant);
-        let mut parameters =
-            SearchParameters { from, stop_condition: StopCondition::Each, ..SearchParameters::of(scenario) };
-        if !self.properties.is_empty() {
-            parameters.properties =
-                self.properties.iter().map(|id| property(&parameters.scenario, id)).collect::<Result<_, _>>()?;
-        }
+    fn parameters(&self, request: &Request, catalogue: Catalogue) -> Result<SearchParameters, Failure> {
+        // An explicit `until=` is never extended.
+        let has_until = [self.scenario, self.from].into_iter().flatten().any(|text| text.contains("until="));
+        let parameters =
+            if has_until { request.parameters_within_run(catalogue)? } else { request.parameters(catalogue)? };
+
         if parameters.properties.is_empty() {
             let id = parameters.scenario.protocol.id();
             return Err(input_error(format!("{id} has no safety property to check; name one with --property")));
         }
-        if let Some(text) = self.faults {
-            let topology = parameters.scenario.protocol.topology(&parameters.scenario.values);
-            parameters.budget = Budget::read(text, self.at_most, parameters.scenario.protocol, &topology)?;
-        } else if let Some(at_most) = self.at_most {
-            parameters.budget = parameters.budget.with_in_all(at_most);
-        }
-        // An explicit `until=` is never extended.
-        let has_until = [self.scenario, self.from].into_iter().flatten().any(|text| text.contains("until="));
-        Ok(if has_until { parameters } else { parameters.with_extended_horizon() })
+        Ok(parameters)
     }
 }
 
@@ -262,31 +259,32 @@ fn exhaustively(
     out: &mut dyn Write,
     err: &mut dyn Write,
 ) -> Result<Conclusion, Failure> {
-    let mut search = Search::new(options.request(catalogue)?);
+    let request = options.request(&options.link(catalogue)?)?;
+    let mut search = Search::new(options.parameters(&request, catalogue)?);
     let parameters = search.parameters().clone();
+    // The second stage has the same extended run, and only the faults that the first one injects.
+    let request = Request { link: Link::of(parameters.scenario.clone()).to_string(), ..request };
+
     let memory = Memory::watch();
     let start = Instant::now();
-    let line = progress::Progress::start();
-    let (progress, is_at_step_limit) = run(&mut search, options, &line);
-    let found: Vec<Counterexample> = search.found().iter().map(Counterexample::of).collect();
-    let mut verdicts = progress.verdicts(&parameters, &found);
-    let request = options.follow_up(&parameters);
-    if let Some(mut second) =
-        follow_up::search(&parameters.scenario, &request, &parameters.budget, &verdicts, catalogue)
-    {
-        while !second.advance(STEPS_PER_REPORT) {
-            default_search::show(&second, &line);
-        }
-        verdicts = follow_up::merged(&parameters.scenario, verdicts, second.verdicts());
-    }
-    drop(line);
+    let verdicts = {
+        let mut stages = Stages::new(&parameters.scenario, &mut search)
+            .then(|earlier| DefaultSearch::following(earlier, &parameters.budget, &request, catalogue));
+        progress::finish(&mut stages);
+        stages.verdicts()
+    };
     let cost = Cost { elapsed: start.elapsed(), memory_bytes: memory.peak_bytes() };
+
+    let progress = search.progress();
+    let found = search.found();
+    let is_at_step_limit = progress.status == SearchStatus::OutOfRuns && progress.runs <= parameters.limits.runs_max;
     // The first search's sentence would contradict a violation that only the second one has found.
     let sentence = if verdicts.has_violation() && found.is_empty() {
         Text::new("A property is violated with these faults", "这些故障会导致性质被违反")
     } else {
         progress.sentence(&parameters, found.len())
     };
+
     if options.json {
         let mut object = to_json(&parameters, &progress, &cost);
         object["properties"] = verdicts::properties(&verdicts).into();
@@ -301,27 +299,10 @@ fn exhaustively(
             writeln!(out, "Stopped after {} steps; a larger --steps searches further", grouped(progress.steps))?;
         }
     }
+
     counterexample::suggest(counterexample::first(&verdicts), options, catalogue, out, err)?;
     let stopped_at_limit = matches!(progress.status, SearchStatus::OutOfRuns | SearchStatus::OutOfMemory);
     Conclusion::of_search(&verdicts, &parameters.scenario, Coverage::Exhaustive { stopped_at_limit })
-}
-
-/// Searches to the end or to the step limit, and returns whether it was the latter.
-fn run(search: &mut Search, options: &Options, line: &progress::Progress) -> (Progress, bool) {
-    let mut violations = 0;
-    let mut violated_at = None;
-    while search.run_slice(STEPS_PER_LIMIT_CHECK) == SearchStatus::Searching {
-        let progress = search.progress();
-        line.show_runs(progress.runs);
-        if search.found().len() > violations {
-            violations = search.found().len();
-            violated_at = Some(progress.steps);
-        }
-        if progress.steps >= options.step_limit(violated_at) {
-            return (Progress { status: SearchStatus::OutOfRuns, ..progress }, true);
-        }
-    }
-    (search.progress(), false)
 }
 
 fn budget_of(parameters: &SearchParameters) -> String {
@@ -383,9 +364,10 @@ mod tests {
     fn a_violation_limits_the_rest_of_the_search_unless_an_option_overrides_it() {
         let limits = |more: &[&str]| {
             let arguments = command().get_matches_from([&["explore", "2pc", "--faults", "crash"], more].concat());
-            [None, Some(70)].map(|violated_at| Options::read(&arguments).step_limit(violated_at))
+            let limits = Options::read(&arguments).limits();
+            [limits.steps_max, limits.steps_after_violation]
         };
-        assert_eq!(limits(&[]), [STEPS_EXHAUSTIVE, 70 + STEPS_AFTER_VIOLATION]);
-        assert_eq!(limits(&["--steps", "9"]), [9, 9]);
+        assert_eq!(limits(&[]), [STEPS_EXHAUSTIVE, STEPS_AFTER_VIOLATION]);
+        assert_eq!(limits(&["--steps", "9"]), [9, u64::MAX]);
     }
 }

@@ -1,6 +1,7 @@
 //! The progress of a long command, on one line of the terminal.
 
 use super::host;
+use faultline_search::{Effort, Search};
 use faultline_text::{counted, grouped};
 use std::cell::Cell;
 use std::time::Duration;
@@ -8,6 +9,7 @@ use web_time::Instant;
 
 /// A search advances by this many steps between two reports.
 pub(super) const STEPS_PER_REPORT: u32 = 20_000;
+const STEPS_PER_CLOCK_CHECK: u32 = 2_000;
 
 const DELAY: Duration = Duration::from_secs(1);
 const PERIOD: Duration = Duration::from_millis(250);
@@ -22,6 +24,24 @@ pub(super) struct Progress {
 }
 
 type Terminal = dyn Fn(&str);
+
+/// Searches to the end, and shows the progress.
+pub(super) fn finish(search: &mut dyn Search) {
+    finish_in_time(search, &|| false);
+}
+
+/// The same with a time limit. Returns whether the search has ended by itself.
+pub(super) fn finish_in_time(search: &mut dyn Search, is_out_of_time: &dyn Fn() -> bool) -> bool {
+    let progress = Progress::start();
+    while !is_out_of_time() {
+        if search.advance(STEPS_PER_CLOCK_CHECK) {
+            return true;
+        }
+        progress.show_effort(search.effort());
+    }
+    search.stop();
+    false
+}
 
 impl Progress {
     pub fn start() -> Progress {
@@ -41,8 +61,11 @@ impl Progress {
         self.show(|| format!("Model checking: {}", counted(states, "state")));
     }
 
-    pub(crate) fn show_runs(&self, runs: u64) {
-        self.show(|| format!("Searching: {}", counted(runs, "run")));
+    fn show_effort(&self, Effort { runs, states }: Effort) {
+        self.show(|| match states {
+            0 => format!("Searching: {}", counted(runs, "run")),
+            _ => format!("Searching: {}, {}", counted(runs, "run"), counted(states, "state")),
+        });
     }
 
     /// "Sweeping: 3 of 16 cells".

@@ -1,17 +1,15 @@
 //! `faultline explore --by exchanges`: random walks in which one RPC round is one step.
 
 use super::conclusion::Coverage;
-use super::explore::{Options, input_error, property};
-use super::progress::{Progress, STEPS_PER_REPORT};
+use super::default_search::default_request;
+use super::explore::{Options, input_error};
+use super::progress;
 use super::{Conclusion, Failure, counterexample, open_searchable, verdicts};
-use faultline_check::{Property, PropertyKind};
 use faultline_export::json;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::Link;
-use faultline_search::Search as _;
-use faultline_search::fault_injection::StopCondition;
 use faultline_search::random_walk::{STEPS_MAX, Search, SearchParameters};
-use faultline_search::share::Share;
+use faultline_search::{Request, Search as _};
 use serde_json::json;
 use std::io::Write;
 use web_time::Instant;
@@ -21,28 +19,21 @@ fn request(options: &Options, catalogue: Catalogue) -> Result<SearchParameters, 
         let message = "--by exchanges starts from the initial state and injects its own faults: remove --faults, --at-most and --from";
         return Err(input_error(message.to_owned()));
     }
-    let scenario = open_searchable(catalogue, options.start())?.scenario;
-    let is_checkable = |property: &Property| scenario.protocol.holds_without_timing(&scenario.values, property);
-    let properties: Vec<&'static Property> = if options.properties.is_empty() {
-        scenario
-            .properties()
-            .filter(|property| property.kind == PropertyKind::Always && is_checkable(property))
-            .collect()
-    } else {
-        options.properties.iter().map(|id| property(&scenario, id)).collect::<Result<_, _>>()?
-    };
-    if let Some(property) = properties.iter().find(|property| !is_checkable(property)) {
-        return Err(input_error(format!(
-            "“{}” depends on timing, which --by exchanges does not model: try --by faults",
-            property.id
-        )));
+
+    let link = open_searchable(catalogue, options.start())?;
+    let steps_max = options.steps.unwrap_or(STEPS_MAX);
+    let request = Request { steps_max, keeps_going: true, ..default_request(&link, &options.properties)? };
+    let parameters = request.walk_parameters(catalogue)?;
+
+    if let Some(id) = request.properties.iter().find(|id| parameters.properties.iter().all(|it| it.id != *id)) {
+        let message = format!("“{id}” depends on timing, which --by exchanges does not model: try --by faults");
+        return Err(input_error(message));
     }
-    if properties.is_empty() {
-        let id = scenario.protocol.id();
+    if parameters.properties.is_empty() {
+        let id = link.scenario.protocol.id();
         return Err(input_error(format!("{id} has no property that --by exchanges can check: try --by faults")));
     }
-    let steps_max = options.steps.unwrap_or(STEPS_MAX);
-    Ok(SearchParameters { scenario, properties, stop_condition: StopCondition::Each, steps_max, share: Share::WHOLE })
+    Ok(parameters)
 }
 
 pub(super) fn explore(
@@ -53,11 +44,7 @@ pub(super) fn explore(
 ) -> Result<Conclusion, Failure> {
     let mut search = Search::new(request(options, catalogue)?);
     let start = Instant::now();
-    let progress = Progress::start();
-    while !search.advance(STEPS_PER_REPORT) {
-        progress.show_runs(search.report().runs);
-    }
-    drop(progress);
+    progress::finish(&mut search);
     let verdicts = search.verdicts();
     let seconds = start.elapsed().as_secs_f64();
     let report = search.report();

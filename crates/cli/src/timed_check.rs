@@ -1,10 +1,9 @@
 //! `faultline check` in time, under the assumptions: the default search, with the limits and the JSON keys of `check`.
 
 use super::conclusion::Coverage;
-use super::progress::Progress;
 use super::search_report::{Bounds, Replay, SearchResult, hit_limit};
 use super::verdicts::Printing;
-use super::{Conclusion, Failure, default_search, verdicts};
+use super::{Conclusion, Failure, progress, verdicts};
 use faultline_check::PropertyKind;
 use faultline_check::search::{self, End, Finding, Identity, Outcome, Path, Report};
 use faultline_scenario::Scenario;
@@ -12,9 +11,9 @@ use faultline_scenario::assumed::in_force;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::Link;
 use faultline_scenario::run::Run;
-use faultline_search::Search as _;
+use faultline_search::Request;
 use faultline_search::checker::{self, Limits, Statistics};
-use faultline_search::default_search::{DefaultSearchReport, Options, Request, Search, Status};
+use faultline_search::default_search::{DefaultSearchReport, Options, Search, Status};
 use faultline_search::verdicts::{Row, Verdict};
 use serde_json::{Value, json};
 use std::io::Write;
@@ -23,7 +22,6 @@ use std::io::Write;
 pub(super) const BUDGET_FACTOR: u64 = 10;
 pub(super) const MEMORY_BYTES_DEFAULT: u64 = 2_000_000_000;
 pub(super) const LONGER: &str = "a larger --seconds or --states";
-const STEPS_PER_CLOCK_CHECK: u32 = 2_000;
 /// The most events of a counterexample that its JSON lists: the last ones.
 const PATH_MAX: u32 = 200;
 
@@ -53,7 +51,7 @@ impl TimedCheck {
         let options = Options { checks_reachability: !reachable.is_empty(), checker, ..options };
         let mut search = Search::with(&Request { properties, ..request.clone() }, options, catalogue)?;
         let result = SearchResult::measure::<Failure>(bounds, |_| {
-            let is_in_time = run(&mut search, bounds);
+            let is_in_time = progress::finish_in_time(&mut search, &|| bounds.is_out_of_time());
             Ok(as_report(&search, is_in_time))
         })?;
         Ok(TimedCheck { report: search.report(), result })
@@ -116,19 +114,6 @@ fn limits(scenario: &Scenario, bounds: &Bounds, default: Limits) -> Limits {
         states_max: bounds.states_max(search::Options::STATES_MAX).into(),
         memory_bytes_max: bounds.memory_bytes_max.unwrap_or(memory_bytes_default),
     }
-}
-
-/// Searches to the end, or to the time limit. Returns whether it was the former.
-pub(super) fn run(search: &mut Search, bounds: &Bounds) -> bool {
-    let progress = Progress::start();
-    while !bounds.is_out_of_time() {
-        if search.advance(STEPS_PER_CLOCK_CHECK) {
-            return true;
-        }
-        default_search::show(search, &progress);
-    }
-    search.stop();
-    false
 }
 
 /// The search in the terms of the untimed model's report, without violations; see [`correct`].

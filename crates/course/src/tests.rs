@@ -4,7 +4,8 @@ use crate::puzzle::Attempt;
 use crate::{Exercise, Grade, Grader, TRACKS, listed};
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::Link;
-use faultline_search::default_search::{Options, Request, Search};
+use faultline_search::Request;
+use faultline_search::default_search::{Options, Search};
 use faultline_search::{Search as _, Verdict};
 use faultline_text::Language;
 

@@ -59,6 +59,9 @@ impl Remaining {
 }
 
 impl Budget {
+    /// The text of the budget that allows no fault.
+    pub const NONE: &str = "none";
+
     /// These allowances, with at most `in_all` faults per run.
     pub fn new(mut allowances: Vec<Allowance>, in_all: u8) -> Budget {
         sort_by_key(&mut allowances, |a| (a.node.is_none(), a.custom_fault.is_none(), a.node, a.kind, a.custom_fault));
@@ -113,7 +116,7 @@ impl Budget {
     /// Parses `crash=1,drop=2` or `crash:c=1`. A kind without a count is limited only by `in_all`, which defaults to
     /// the sum of the counts, or to 2 if a kind has none. `none` allows no fault.
     pub fn read(text: &str, in_all: Option<u8>, protocol: &'static dyn Protocol, topology: &Topology) -> Read<Budget> {
-        if text == "none" {
+        if text == Budget::NONE {
             return Ok(Budget::new(Vec::new(), 0));
         }
 

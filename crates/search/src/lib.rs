@@ -1,9 +1,10 @@
 //! Searches over the runs of a scenario (`docs/guide/searches.md`).
 //!
-//! A search implements [`Search`]: it advances in slices, and reports [`Verdicts`]: one [`Verdict`] for each property,
-//! and what was not checked. Start reading at [`verdicts`], and then at [`default_search`], which lists its stages.
+//! Every engine takes a [`Request`] and implements [`Search`]: it advances in slices, and reports [`Verdicts`], with one
+//! [`Verdict`] for each property and what was not checked. [`Stages`] runs several engines as one search. Start reading
+//! at [`verdicts`], and then at [`default_search`].
 //!
-//! | Module | Search |
+//! | Module | Engine |
 //! | --- | --- |
 //! | [`default_search`] | needs no choices: it injects faults into timed runs, and tries to prove the properties |
 //! | [`checker`] | the timed model checker, which gives the default search its proofs for the assumed faults |
@@ -27,17 +28,18 @@ pub mod default_search;
 mod downtime;
 pub mod fault_injection;
 mod fault_space;
-pub mod follow_up;
 mod injection;
 pub mod load_test;
 pub mod markdown;
 pub mod model_check;
 pub mod mutation;
 pub mod random_walk;
+mod request;
 mod searchable;
 pub mod searched_table;
 pub mod seed_sweep;
 pub mod share;
+mod stages;
 pub mod sweep;
 mod teaching;
 #[cfg(test)]
@@ -46,7 +48,9 @@ mod threshold;
 pub mod verdicts;
 mod watch;
 
+pub use request::{BY_ORDER, Limits, Outage, OutageKind, Request, STEPS_DEFAULT};
 pub use searchable::searchable;
+pub use stages::Stages;
 pub use verdicts::{Verdict, Verdicts};
 
 /// A search for counterexamples. It advances in slices, so that its caller can report and cancel.
@@ -57,9 +61,24 @@ pub trait Search {
     /// The verdicts so far.
     fn verdicts(&self) -> Verdicts;
 
+    /// How much it has done so far.
+    fn effort(&self) -> Effort;
+
+    /// Ends the search as if its budget had run out.
+    fn stop(&mut self);
+
     /// Searches to the end.
     fn run(&mut self) -> Verdicts {
         while !self.advance(u32::MAX) {}
         self.verdicts()
     }
+}
+
+/// What a search has tried, for a line that shows its progress.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Effort {
+    /// Timed runs or random walks.
+    pub runs: u64,
+    /// The states of a model checker.
+    pub states: u64,
 }

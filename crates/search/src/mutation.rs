@@ -1,7 +1,8 @@
 //! Mutation testing: weakens a passing program one safeguard at a time, and searches each variant.
 
+use crate::Request;
 use crate::Search as _;
-use crate::default_search::{Options, Request, Search};
+use crate::default_search::{Options, Search};
 use crate::searchable;
 use crate::verdicts::{Row, Verdict, Verdicts};
 use faultline_link::parsing::{InputSlice, Read};

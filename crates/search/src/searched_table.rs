@@ -1,6 +1,8 @@
 //! A comparison's model-checked table: for each strategy and situation, whether any interleaving violates a property.
 
-use crate::model_check::{Bounds, CheckRequest, ModelCheckReport, OrderSearch, VerdictSummary};
+use crate::model_check::{ModelCheckReport, OrderSearch};
+use crate::verdicts::Row;
+use crate::{Request, Verdict};
 use faultline_check::measure::{Extent, Measure};
 use faultline_check::state_space::TimerRule;
 use faultline_link::parsing::Read;
@@ -21,15 +23,10 @@ pub fn cells(comparison: &'static Comparison) -> impl Iterator<Item = (&'static 
 
 /// What a cell asks. Any timer may fire at any moment, so no wait is long enough to be relied on. Clocks are frozen on
 /// purpose: the table asks what is still stale before the TTL expires.
-pub fn request(searched: &Searched, strategy: &ComparedStrategy, situation: &Situation) -> CheckRequest {
-    CheckRequest {
-        link: strategy.under(&situation.load),
-        properties: vec![searched.property.to_owned()],
-        faults: situation.faults.to_owned(),
-        at_most: None,
-        timers: TimerRule::Any,
-        bounds: Bounds::default(),
-    }
+pub fn request(searched: &Searched, strategy: &ComparedStrategy, situation: &Situation) -> Request {
+    let properties = vec![searched.property.to_owned()];
+    let request = Request::of_text(strategy.under(&situation.load)).with_faults(situation.faults);
+    Request { properties, timers: TimerRule::Any, ..request }
 }
 
 /// The result for one cell.
@@ -49,13 +46,13 @@ pub struct Cell {
 impl Cell {
     /// Of a search that has ended.
     pub fn of(searched: &Searched, report: &ModelCheckReport, catalogue: Catalogue) -> Cell {
-        let counterexamples = report.verdicts.first().and_then(|verdict| match verdict.summary {
-            VerdictSummary::Violated(_) => Some(true),
-            VerdictSummary::Holds => Some(false),
-            VerdictSummary::Seen(_) | VerdictSummary::NotSeen | VerdictSummary::Undecided => None,
-        });
+        let counterexamples = match report.verdicts.rows.first() {
+            Some(Row { verdict: Verdict::Violated, .. }) => Some(true),
+            Some(Row { verdict: Verdict::NoViolationFound, is_complete: true, .. }) => Some(false),
+            _ => None,
+        };
 
-        let link = report.broken().and_then(|verdict| Some(verdict.opens.as_ref()?.link.clone()));
+        let link = report.broken().and_then(|row| Some(row.counterexample.as_ref()?.link.clone()));
         let run = link.as_ref().and_then(|link| Link::read(link, catalogue).ok()).map(|link| Run::of(link.scenario));
         let lasting = run.and_then(|run| run.measures().into_iter().find(|measure| measure.id == searched.lasting));
         Cell { counterexamples, states: report.states, sentence: report.sentence.clone(), link, lasting }
@@ -71,7 +68,7 @@ impl Cell {
         situation: &Situation,
         catalogue: Catalogue,
     ) -> Read<Cell> {
-        let mut search = OrderSearch::new(request(searched, strategy, situation).validate(catalogue)?);
+        let mut search = OrderSearch::new(request(searched, strategy, situation).model(catalogue)?);
         while !search.run_batch() {}
         Ok(Cell::of(searched, &ModelCheckReport::of(&search), catalogue))
     }

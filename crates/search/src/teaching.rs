@@ -1,6 +1,6 @@
 //! What the catalogue knows about a scenario. It words the default search's question and its report, and never chooses its runs.
 
-use crate::fault_injection::SearchRequest;
+use crate::Request;
 use faultline_check::Property;
 use faultline_protocol::ScenarioSpec;
 use faultline_protocol::parameter::{Choice, Parameter, Value};
@@ -40,7 +40,7 @@ pub(crate) fn headline(scenario: &Scenario, properties: &[&Property], catalogue:
 /// many need more servers or another workload.
 pub(crate) fn recorded(scenario: &Scenario, catalogue: Catalogue) -> Vec<Recorded> {
     let recorded = |(parameter, mistake): (&Parameter, &Choice)| {
-        let (_, listed) = SearchRequest::recorded(catalogue, scenario.protocol, parameter, mistake)?;
+        let (_, listed) = Request::recorded(catalogue, scenario.protocol, parameter, mistake)?;
         let name = &mistake.name;
         let id = listed.scenario_spec.id;
         let clause = say!(

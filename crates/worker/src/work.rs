@@ -5,11 +5,12 @@ use faultline_catalogue::COMPARISONS;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::Link;
 use faultline_scenario::window::long_enough;
+use faultline_search::Request;
 use faultline_search::comparison_table::{ComparisonTable, Tabulation};
 use faultline_search::default_search::{self, DefaultSearchReport};
-use faultline_search::fault_injection::{self, FaultInjectionReport, Reach, Reached};
+use faultline_search::fault_injection::{FaultInjectionReport, Reach, Reached};
 use faultline_search::load_test::{LoadReport, LoadTest};
-use faultline_search::model_check::{self, ModelCheckReport, OrderSearch};
+use faultline_search::model_check::{ModelCheckReport, OrderSearch};
 use faultline_search::mutation::{Mutation, MutationReport};
 use faultline_search::random_walk::Exploring;
 use faultline_search::seed_sweep::{Sampling, SweepResults};
@@ -24,11 +25,11 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Task {
     /// Find the fewest faults that violate a property.
-    SearchFaults(fault_injection::SearchRequest),
+    SearchFaults(Request),
     /// Find the fewest faults needed from each of these instants. The question's own start time is ignored.
-    Reach(fault_injection::SearchRequest, Vec<Instant>),
+    Reach(Request, Vec<Instant>),
     /// Model-check all interleavings.
-    SearchOrders(model_check::CheckRequest),
+    SearchOrders(Request),
     /// A seed sweep: run this link's scenario with this many seeds.
     RunSeeds(String, u32),
     /// Run the comparison with this ID over this many seeds.
@@ -38,11 +39,11 @@ pub enum Task {
     /// Simulate a design of the shop.
     StudyShop(Design),
     /// The search that needs no configuration.
-    DefaultSearch(default_search::Request),
+    DefaultSearch(Request),
     /// That search at every point of a grid of parameters.
     Sweep(sweep::Request),
     /// That search of a program without each of its safeguards.
-    Mutate(default_search::Request),
+    Mutate(Request),
 }
 
 /// A task's partial or final result.
@@ -79,12 +80,13 @@ impl Task {
     /// Caps the estimated memory use of a task whose request has such a limit.
     #[must_use]
     pub fn within(mut self, memory_bytes_max: u64) -> Task {
-        let memory = match &mut self {
-            Task::SearchFaults(request) | Task::Reach(request, _) => &mut request.bounds.memory_bytes_max,
-            Task::SearchOrders(request) => &mut request.bounds.memory_bytes_max,
-            _ => return self,
-        };
-        *memory = memory_bytes_max.min(*memory);
+        if let Task::SearchFaults(request)
+        | Task::Reach(request, _)
+        | Task::SearchOrders(request)
+        | Task::DefaultSearch(request) = &mut self
+        {
+            request.limits.memory_bytes_max = memory_bytes_max.min(request.limits.memory_bytes_max);
+        }
         self
     }
 }
@@ -94,8 +96,8 @@ impl TaskResult {
     pub fn verdicts(&self) -> Option<&Verdicts> {
         match self {
             TaskResult::Searched(report) => Some(&report.verdicts),
-            TaskResult::Explored(search_report) => Some(&search_report.table),
-            TaskResult::Checked(search_report) => Some(&search_report.table),
+            TaskResult::Explored(search_report) => Some(&search_report.verdicts),
+            TaskResult::Checked(search_report) => Some(&search_report.verdicts),
             TaskResult::Mutated(report) => report.original.as_ref(),
             _ => None,
         }
@@ -124,7 +126,7 @@ impl Work {
                 Work::Reach(Box::new(Reach::new(search_request.parameters(catalogue).ok()?, instants.collect())))
             }
             Task::SearchOrders(search_request) => {
-                Work::SearchOrders(Box::new(OrderSearch::new(search_request.validate(catalogue).ok()?)))
+                Work::SearchOrders(Box::new(OrderSearch::new(search_request.model(catalogue).ok()?)))
             }
             Task::RunSeeds(link, seeds) => {
                 Work::RunSeeds(Box::new(Sampling::new(long_enough(Link::read(link, catalogue).ok()?.scenario), *seeds)))
@@ -143,15 +145,6 @@ impl Work {
             Task::Mutate(request) => Work::Mutate(Box::new(Mutation::new(request, catalogue).ok()?)),
             Task::Sweep(request) => Work::Sweep(Box::new(Sweep::new(request, share, catalogue).ok()?)),
         })
-    }
-
-    /// Like [`Work::begin`] for the whole task, with a cap on its estimated memory use.
-    pub fn begin_within(task: Task, memory_bytes_max: u64, catalogue: Catalogue) -> Option<Work> {
-        let mut work = Work::begin(&task.within(memory_bytes_max), Share::WHOLE, catalogue)?;
-        if let Work::DefaultSearch(search) = &mut work {
-            search.limit_memory(memory_bytes_max);
-        }
-        Some(work)
     }
 
     /// Runs for about `steps` simulation steps, or one batch of states. Returns whether the task has finished.

@@ -9,7 +9,8 @@ use faultline_models::ReferenceModel;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::Link;
 use faultline_scenario::program::Specification;
-use faultline_search::model_check::{Bounds, CheckRequest};
+use faultline_search::Limits;
+use faultline_search::Request;
 use faultline_worker::message::Response;
 
 /// See [`Request::Model`](faultline_worker::message::Request::Model).
@@ -27,7 +28,7 @@ fn check(text: &str) -> Option<String> {
         start = port::now_millis();
         counts(Search::new(&specification, Options::default()))
     } else if name == "protocol" {
-        let request = protocol_request(source, *values.first()?)?.validate(Catalogue(CATALOGUE)).ok()?;
+        let request = protocol_request(source, *values.first()?)?.model(Catalogue(CATALOGUE)).ok()?;
         start = port::now_millis();
         counts(Search::new(&request.state_space, request.options))
     } else {
@@ -47,15 +48,14 @@ fn counts(mut search: Search<impl Model>) -> (u64, u64) {
 }
 
 /// Reads a link, a timer rule, a fault budget and a property, each on its own line. Without a property, all are checked.
-fn protocol_request(text: &str, states_max: u32) -> Option<CheckRequest> {
+fn protocol_request(text: &str, states_max: u32) -> Option<Request> {
     let [link, timers, faults, only] = text.split('\n').collect::<Vec<_>>()[..] else { return None };
     let link = Link::read(link, Catalogue(CATALOGUE)).ok()?;
     let ids = link.scenario.properties().map(|property| property.id);
-    Some(CheckRequest {
+    Some(Request {
         properties: ids.filter(|id| only.is_empty() || only == *id).map(str::to_owned).collect(),
-        faults: faults.to_owned(),
         timers: if timers == "any" { TimerRule::Any } else { TimerRule::WhenIdle },
-        bounds: Bounds { states_max, ..Bounds::default() },
-        ..CheckRequest::of(&link)
+        limits: Limits { states_max, ..Limits::default() },
+        ..Request::of(&link).with_faults(faults)
     })
 }

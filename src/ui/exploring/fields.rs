@@ -6,9 +6,9 @@ use faultline_check::PropertyKind;
 use faultline_check::state_space::TimerRule;
 use faultline_protocol::Protocol;
 use faultline_scenario::words::instant;
+use faultline_search::Limits;
 use faultline_search::fault_injection::{FAULTS_IN_ALL_MAX, kinds_of};
 use faultline_search::load_test::{LoadTest, REQUESTS_MAX};
-use faultline_search::model_check::Bounds;
 use faultline_sim::fault_kind::FaultKind;
 use faultline_text::Text;
 use faultline_text::grouped;
@@ -180,8 +180,8 @@ const DEPTHS: [u32; 5] = [10, 20, 50, 100, u32::MAX];
 const MEMORY_MEGABYTES: [u64; 4] = [16, 64, 512, 2_048];
 
 /// The model checker's limits.
-pub fn bounds(app: &AppContext, form_state: &FormHandle) -> Html {
-    let Bounds { states_max, depth_max, memory_bytes_max } = form_state.bounds;
+pub fn limits(app: &AppContext, form_state: &FormHandle) -> Html {
+    let Limits { states_max, depth_max, memory_bytes_max, .. } = form_state.limits;
     let states = STATES.map(|states| {
         let formatted = grouped(states.into());
         (states, say!("{formatted} states", "{formatted} 个状态"))
@@ -197,11 +197,11 @@ pub fn bounds(app: &AppContext, form_state: &FormHandle) -> Html {
     html! {
         <>
             { select(app, form_state, ("explore-states", Text::new("State limit", "状态数上限")), states_max, states.to_vec(),
-                |state, states| state.bounds.states_max = states) }
+                |state, states| state.limits.states_max = states) }
             { select(app, form_state, ("explore-depth", Text::new("Depth limit", "深度上限")), depth_max, depths.to_vec(),
-                |state, depth| state.bounds.depth_max = depth) }
+                |state, depth| state.limits.depth_max = depth) }
             { select(app, form_state, ("explore-memory", Text::new("Memory limit", "内存上限")), memory_bytes_max, memory.to_vec(),
-                |state, memory| state.bounds.memory_bytes_max = memory) }
+                |state, memory| state.limits.memory_bytes_max = memory) }
         </>
     }
 }

@@ -5,10 +5,11 @@ use super::strip::strip_request;
 use crate::ui::context::{AppContext, AppProps};
 use faultline_check::state_space::TimerRule;
 use faultline_scenario::Scenario;
-use faultline_scenario::link::{Link, Position};
-use faultline_search::fault_injection::{BY_ORDER, SearchRequest};
+use faultline_scenario::link::Link;
+use faultline_search::Limits;
 use faultline_search::load_test::{LoadTest, REQUESTS_MAX};
 use faultline_search::model_check;
+use faultline_search::{BY_ORDER, Request};
 use faultline_sim::fault_kind::FaultKind;
 use faultline_state::address::CATALOGUE;
 use faultline_state::exploring::command::Command;
@@ -40,7 +41,7 @@ pub struct FormState {
     pub at_most: u8,
     pub from_here: bool,
     pub timers: TimerRule,
-    pub bounds: model_check::Bounds,
+    pub limits: Limits,
     pub seeds: u32,
     pub requests: u32,
 }
@@ -51,10 +52,9 @@ const SEEDS: u32 = 1_000;
 /// The exhaustive search of the run on the screen: any safety property, crashes and dropped messages, and only after the
 /// playhead if wanted. Random walks come first where they suit.
 pub fn asked(player: &PlayerState, from_here: bool) -> SubmittedTask {
-    let at = from_here.then(|| player.position());
-    let from = at.and_then(Position::last_complete_instant);
-    let link = Link { at, ..Link::of(own_run(player).0.scenario.clone()) };
-    let request = SearchRequest { walks_first: true, ..SearchRequest::of(&link) };
+    let from = if from_here { player.position().last_complete_instant() } else { None };
+    let link = Link::of(own_run(player).0.scenario.clone());
+    let request = Request { from, walks_first: true, ..Request::of(&link) };
     SubmittedTask { from, ..SubmittedTask::about(player, |_| Task::SearchFaults(request)) }
 }
 
@@ -71,7 +71,7 @@ impl FormState {
             at_most,
             from_here: false,
             timers: TimerRule::WhenIdle,
-            bounds: model_check::Bounds::default(),
+            limits: Limits::default(),
             seeds: SEEDS,
             requests: REQUESTS_MAX,
         }
@@ -119,14 +119,15 @@ impl FormState {
                 request.properties = properties();
                 Task::SearchFaults(request)
             }
-            (Mode::Orders, _) => Task::SearchOrders(model_check::CheckRequest {
-                properties: properties(),
-                faults: self.injected_kinds().map(FaultKind::key).collect::<Vec<_>>().join(","),
-                at_most: Some(self.at_most),
-                timers: self.timers,
-                bounds: self.bounds,
-                ..model_check::CheckRequest::of(&link)
-            }),
+            (Mode::Orders, _) => {
+                let request = Request::of(&link).with_kinds(self.injected_kinds(), self.at_most);
+                Task::SearchOrders(Request {
+                    properties: properties(),
+                    timers: self.timers,
+                    limits: self.limits,
+                    ..request
+                })
+            }
             (Mode::Seeds, _) => Task::RunSeeds(link.to_string(), self.seeds),
             (Mode::Load, _) => Task::LoadTest(link.to_string(), self.requests),
             (Mode::Faults, other) => other,
@@ -168,7 +169,7 @@ pub fn Form(AppProps { app }: &AppProps) -> Html {
                         { fields::kinds(app, &form_state) }
                         { fields::fault_budget(app, &form_state) }
                         { fields::timers(app, &form_state) }
-                        { fields::bounds(app, &form_state) }
+                        { fields::limits(app, &form_state) }
                     </>
                 },
                 Mode::Seeds => fields::seeds(app, &form_state),

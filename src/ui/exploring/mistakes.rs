@@ -4,7 +4,7 @@ use super::result::answer;
 use crate::ui::context::AppContext;
 use faultline_protocol::Parameter;
 use faultline_protocol::parameter::Choice;
-use faultline_search::fault_injection::SearchRequest;
+use faultline_search::Request;
 use faultline_state::Action;
 use faultline_state::address::{self, CATALOGUE};
 use faultline_state::exploring::command::Command;
@@ -43,7 +43,7 @@ fn row(app: &AppContext, parameter: &'static Parameter, mistake: &'static Choice
     // Mistake keys are unique only within a parameter.
     let mistake_key = (parameter.key, mistake.key);
     let on_press = app.dispatcher.on(move |_: MouseEvent| {
-        let (scenario, question) = SearchRequest::of_mistake(CATALOGUE, protocol, parameter, mistake);
+        let (scenario, question) = Request::of_mistake(CATALOGUE, protocol, parameter, mistake);
         let task = Task::SearchFaults(question);
         Action::Explore(Command::Ask(Box::new(SubmittedTask {
             task,
@@ -88,7 +88,7 @@ fn row(app: &AppContext, parameter: &'static Parameter, mistake: &'static Choice
 /// A link to the catalogue's scenario for the mistake, in case a short search does not find it.
 fn recorded(app: &AppContext, parameter: &Parameter, mistake: &Choice) -> Html {
     let protocol = app.state.player.run.scenario.protocol;
-    let Some((prefix, listed)) = SearchRequest::recorded(CATALOGUE, protocol, parameter, mistake) else {
+    let Some((prefix, listed)) = Request::recorded(CATALOGUE, protocol, parameter, mistake) else {
         return Html::default();
     };
     html! {

@@ -3,7 +3,7 @@
 use super::button::start_search;
 use super::verdicts;
 use crate::ui::context::AppContext;
-use faultline_search::default_search::Request;
+use faultline_search::Request;
 use faultline_search::mutation::{MutationReport, Safeguard};
 use faultline_state::exploring::inquiry::{Inquiry, SubmittedTask};
 use faultline_worker::work::Task;

@@ -10,20 +10,20 @@ mod cache_beside_database {
     use faultline_check::measure::Measure;
     use faultline_check::search::{End, Search};
     use faultline_check::state_space::TimerRule;
-    use faultline_search::model_check::{Bounds, CheckRequest};
+    use faultline_search::Limits;
+    use faultline_search::Request;
     use faultline_search::searched_table::Cell;
 
     /// Whether any interleaving, with timers firing at any time, leaves a stale price.
     fn can_end_stale(strategy: &str, situation: &str, faults: &str) -> bool {
-        let request = CheckRequest {
-            link: format!("1/cache-beside-database?strategy={strategy}&timeout=0s&read-at=2ms&{situation}"),
+        let link = format!("1/cache-beside-database?strategy={strategy}&timeout=0s&read-at=2ms&{situation}");
+        let request = Request {
             properties: vec![AGREES.id.into()],
-            faults: faults.into(),
-            at_most: None,
             timers: TimerRule::Any,
-            bounds: Bounds { states_max: 5_000, ..Bounds::default() },
+            limits: Limits { states_max: 5_000, ..Limits::default() },
+            ..Request::of(&crate::searches::link(&link)).with_faults(faults)
         };
-        let parameters = request.validate(KNOWN).unwrap_or_else(|bad| panic!("{}", bad.sentence()));
+        let parameters = request.model(KNOWN).unwrap_or_else(|bad| panic!("{}", bad.sentence()));
         let report = Search::new(&parameters.state_space, parameters.options).run();
         assert!(matches!(report.end, End::Complete | End::Decided), "{strategy}, {situation}: the search was cut off");
         report.findings[0].outcome.is_broken()

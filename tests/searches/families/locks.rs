@@ -5,7 +5,8 @@
 use crate::searches::KNOWN;
 use crate::searches::fault_injection::{assert_safe, assert_violated};
 use faultline_scenario::link::Link;
-use faultline_search::fault_injection::{Search, SearchRequest};
+use faultline_search::Request;
+use faultline_search::fault_injection::Search;
 use faultline_sim::fault::Fault;
 use faultline_sim::fault_kind::FaultKind;
 use faultline_sim::time::Span;
@@ -160,7 +161,7 @@ mod zookeeper_lock {
 fn a_search_runs_long_enough_for_a_lease_to_expire() {
     let link = Link::read("1/redis-lock-pause?lease=60s&faults=none", KNOWN);
     let link = link.unwrap_or_else(|error| panic!("{}", error.sentence()));
-    let request = SearchRequest::of(&link).with_kinds([FaultKind::Pause], 1);
+    let request = Request::of(&link).with_kinds([FaultKind::Pause], 1);
     let parameters = request.parameters(KNOWN).unwrap_or_else(|error| panic!("{}", error.sentence()));
     let (progress, found) = Search::new(parameters).finish();
     let [found] = &found[..] else { panic!("{progress:?}") };

@@ -11,9 +11,11 @@ use faultline_check::{Property, PropertyKind};
 use faultline_scenario::Scenario;
 use faultline_scenario::link::Link;
 use faultline_scenario::run::Run;
+use faultline_search::Limits;
+use faultline_search::Request;
 use faultline_search::fault_injection::{
-    Bounds, Budget, FaultInjectionReport, Found, IN_ALL_DEFAULT, Progress, Reach, Reached, Search, SearchParameters,
-    SearchRequest, SearchStatus, StopCondition,
+    Budget, FaultInjectionReport, Found, IN_ALL_DEFAULT, Progress, Reach, Reached, Search, SearchParameters,
+    SearchStatus, StopCondition,
 };
 use faultline_sim::fault::Fault;
 use faultline_sim::fault_kind::FaultKind;
@@ -133,12 +135,12 @@ fn the_scenarios_own_faults_are_kept() {
 
 #[test]
 fn a_search_keeps_within_its_bounds() {
-    let limited = |bounds| {
-        Search::new(SearchParameters { bounds, ..parameters("1/2pc?until=5s", "", "crash,restart,drop", 3) }).finish().0
+    let limited = |limits| {
+        Search::new(SearchParameters { limits, ..parameters("1/2pc?until=5s", "", "crash,restart,drop", 3) }).finish().0
     };
-    let few = limited(Bounds { runs_max: 100, ..Bounds::default() });
+    let few = limited(Limits { runs_max: 100, ..Limits::default() });
     assert_eq!((few.status, few.covered), (SearchStatus::OutOfRuns, Some(1)));
-    let small = limited(Bounds { memory_bytes_max: 100_000, ..Bounds::default() });
+    let small = limited(Limits { memory_bytes_max: 100_000, ..Limits::default() });
     assert_eq!((small.status, small.covered), (SearchStatus::OutOfMemory, Some(1)));
     let asked = parameters("1/2pc?until=5s", "", "crash,drop", 3);
     let sentence = small.sentence(&asked, 0);
@@ -192,9 +194,10 @@ fn default_kinds_include_the_scenarios_own_faults() {
 #[test]
 fn requests_and_reports_survive_serialisation() {
     let link = Link::read("1/3pc?until=20s&t=3ms", KNOWN).unwrap_or_else(|bad| panic!("{}", bad.sentence()));
-    let request = SearchRequest { faults: "crash:c=1".to_owned(), ..SearchRequest::of(&link) };
+    let from = link.at.and_then(faultline_scenario::link::Position::last_complete_instant);
+    let request = Request { from, faults: Some("crash:c=1".to_owned()), ..Request::of(&link) };
     let bytes = postcard::to_allocvec(&request).expect("serialisable");
-    let request: SearchRequest = postcard::from_bytes(&bytes).expect("deserialisable");
+    let request: Request = postcard::from_bytes(&bytes).expect("deserialisable");
     let mut search = Search::new(request.parameters(KNOWN).unwrap_or_else(|bad| panic!("{}", bad.sentence())));
     search.run_slice(100);
     let early = FaultInjectionReport::of(&search);
@@ -208,14 +211,14 @@ fn requests_and_reports_survive_serialisation() {
     assert_eq!(report.counterexamples[0].added, ["crash=c@after:pre-commit.1:p1"]);
     assert_minimal_and_replayable(&search.found()[0]);
     for (request, part) in [
-        (SearchRequest { link: "1/4pc".to_owned(), ..request.clone() }, "4pc"),
-        (SearchRequest { properties: vec!["agreeable".to_owned()], ..request.clone() }, "agreeable"),
-        (SearchRequest { faults: "crash:x=1".to_owned(), ..request.clone() }, "x"),
+        (Request { link: "1/4pc".to_owned(), ..request.clone() }, "4pc"),
+        (Request { properties: vec!["agreeable".to_owned()], ..request.clone() }, "agreeable"),
+        (Request { faults: Some("crash:x=1".to_owned()), ..request.clone() }, "x"),
     ] {
         let Err(bad) = request.parameters(KNOWN) else { panic!("{part}") };
         assert_eq!(bad.part, part);
     }
-    let one = SearchRequest { at_most: Some(1), faults: String::new(), ..request };
+    let one = Request { at_most: Some(1), faults: None, ..request };
     let Ok(parameters) = one.parameters(KNOWN) else { panic!("a question") };
     assert_eq!((parameters.budget.in_all(), parameters.budget.allowances().len()), (1, 2));
 }

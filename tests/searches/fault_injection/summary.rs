@@ -7,8 +7,9 @@ use faultline_scenario::Scenario;
 use faultline_scenario::catalogue::Listed;
 use faultline_scenario::link::Link;
 use faultline_scenario::run::Run;
+use faultline_search::Request;
 use faultline_search::fault_injection::{
-    Budget, FaultInjectionReport, Search, SearchParameters, SearchRequest, SearchStatus, in_words, kinds_of,
+    Budget, FaultInjectionReport, Search, SearchParameters, SearchStatus, in_words, kinds_of,
 };
 use faultline_sim::fault_kind::FaultKind;
 
@@ -28,7 +29,7 @@ const LONGER: [&str; 10] = [
     "quorum-store mistake=pending-ignored",
 ];
 
-fn run_search(request: &SearchRequest) -> FaultInjectionReport {
+fn run_search(request: &Request) -> FaultInjectionReport {
     let mut search = Search::new(request.parameters(KNOWN).unwrap_or_else(|bad| panic!("{}", bad.sentence())));
     while search.run_slice(10_000) == SearchStatus::Searching {}
     FaultInjectionReport::of(&search)
@@ -37,7 +38,7 @@ fn run_search(request: &SearchRequest) -> FaultInjectionReport {
 #[test]
 fn a_counterexample_is_described_and_opens_with_its_faults_listed() {
     let asked = link("1/2pc?mistake=prepared-timeout-commit");
-    let report = run_search(&SearchRequest::of(&asked));
+    let report = run_search(&Request::of(&asked));
     let [found] = &report.counterexamples[..] else { panic!("{:?}", report.counterexamples) };
     assert!(!found.added.is_empty());
     assert_eq!(in_words(&found.added, &asked.scenario).len(), found.added.len());
@@ -55,7 +56,7 @@ fn every_mistake_violates_its_property_within_its_scenarios_budget() {
     for protocol in CATALOGUE {
         for parameter in protocol.parameters() {
             for mistake in parameter.mistakes() {
-                let (scenario, request) = SearchRequest::of_mistake(KNOWN, *protocol, parameter, mistake);
+                let (scenario, request) = Request::of_mistake(KNOWN, *protocol, parameter, mistake);
                 // The tests of `random_walk` cover these.
                 let broken = mistake.breaks.and_then(|id| scenario.property(id).ok());
                 if broken.is_some_and(|property| protocol.holds_without_timing(&scenario.values, property)) {
@@ -100,7 +101,7 @@ fn is_out_of_scope(protocol: &dyn faultline_protocol::Protocol, parameter: &'sta
 #[test]
 fn every_kind_that_is_offered_can_be_searched_for() {
     for protocol in CATALOGUE {
-        let asked = SearchRequest::of(&Link::of(Scenario::of(*protocol))).with_kinds(kinds_of(*protocol), 1);
+        let asked = Request::of(&Link::of(Scenario::of(*protocol))).with_kinds(kinds_of(*protocol), 1);
         let parameters = asked.parameters(KNOWN).unwrap_or_else(|bad| panic!("{}", bad.sentence()));
         let mut kinds: Vec<FaultKind> = parameters.budget.allowances().iter().map(|allowance| allowance.kind).collect();
         kinds.sort();

@@ -8,7 +8,8 @@ use faultline_protocol::parameter::{Choice, Parameter};
 use faultline_scenario::Scenario;
 use faultline_scenario::link::Link;
 use faultline_scenario::run::Run;
-use faultline_search::fault_injection::{FaultInjectionReport, SearchRequest, SearchStatus, StopCondition};
+use faultline_search::Request;
+use faultline_search::fault_injection::{FaultInjectionReport, SearchStatus, StopCondition};
 use faultline_search::random_walk::{Exploring, STEPS_MAX, Search, SearchParameters, walks};
 use faultline_search::share::Share;
 use length::length;
@@ -87,7 +88,7 @@ struct Case {
     parameter: &'static Parameter,
     mistake: &'static Choice,
     scenario: Scenario,
-    request: SearchRequest,
+    request: Request,
 }
 
 fn cases(protocol: &str) -> impl Iterator<Item = Case> + use<> {
@@ -95,7 +96,7 @@ fn cases(protocol: &str) -> impl Iterator<Item = Case> + use<> {
     let mistakes =
         protocol.parameters().iter().flat_map(|parameter| parameter.mistakes().map(move |it| (parameter, it)));
     mistakes.filter_map(move |(parameter, mistake)| {
-        let (scenario, request) = SearchRequest::of_mistake(KNOWN, protocol, parameter, mistake);
+        let (scenario, request) = Request::of_mistake(KNOWN, protocol, parameter, mistake);
         let property = scenario.property(mistake.breaks?).ok()?;
         let name = format!("{}={}", parameter.key, mistake.key).replace("mistake=", "");
         let is_checked = protocol.holds_without_timing(&scenario.values, property);
@@ -104,12 +105,12 @@ fn cases(protocol: &str) -> impl Iterator<Item = Case> + use<> {
 }
 
 /// The default search request for a link.
-fn default_request(text: &str) -> SearchRequest {
-    SearchRequest { walks_first: true, ..SearchRequest::of(&link(text)) }
+fn default_request(text: &str) -> Request {
+    Request { walks_first: true, ..Request::of(&link(text)) }
 }
 
 /// The report of one worker's walks; `None` if walks do not apply.
-fn run_walks(request: &SearchRequest, share: Share) -> Option<FaultInjectionReport> {
+fn run_walks(request: &Request, share: Share) -> Option<FaultInjectionReport> {
     let parameters = request.parameters(KNOWN).unwrap_or_else(|bad| panic!("{}", bad.sentence()));
     let mut walks = walks(&parameters, share).filter(|_| request.walks_first)?;
     walks.run_slice(u64::MAX);
@@ -146,7 +147,7 @@ fn finds_every_mistake(protocol: &str, shortest: &[Shortest]) {
 #[test]
 fn a_recorded_run_states_that_it_needs_five_servers() {
     for Case { name, parameter, mistake, scenario, .. } in PROTOCOLS.into_iter().flat_map(cases) {
-        let (words, _) = SearchRequest::recorded(KNOWN, scenario.protocol, parameter, mistake).expect("a scenario");
+        let (words, _) = Request::recorded(KNOWN, scenario.protocol, parameter, mistake).expect("a scenario");
         assert_eq!(words.en.contains("five servers"), name == RECORDED, "{name}");
     }
 }

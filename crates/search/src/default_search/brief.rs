@@ -1,10 +1,10 @@
 //! The default search's verdicts in their short form.
 
 use super::report::{ExplainedCounterexample, Status};
-use super::request::LONGER_FACTOR;
 use super::search::Search;
 use crate::brief::{Brief, NextStep};
 use crate::checker::End;
+use crate::request::LONGER_FACTOR;
 use crate::verdicts::{Row, Verdict, Verdicts};
 use faultline_check::PropertyKind;
 use faultline_program::ProgramNode;
@@ -121,7 +121,7 @@ impl Search {
         }
 
         let worst = verdicts.rows.iter().find(|row| row.verdict == verdict).map(|row| (&row.title, &row.detail));
-        let result = match (verdict, worst, &self.untriggered) {
+        let result = match (verdict, worst, &self.tally.untriggered) {
             (Verdict::Violated, Some((title, _)), _) => {
                 say!("No run reaches “{title}”.", "没有任何运行能达到“{title:#}”。")
             }
@@ -220,8 +220,8 @@ impl Search {
             _ => Text::NONE,
         };
 
-        let runs = counted(self.runs, "run");
-        let number = grouped(self.runs);
+        let runs = counted(self.tally.runs, "run");
+        let number = grouped(self.tally.runs);
         let faults = proved_faults(false, self.setup.space.budget.in_all());
         let from = self.planner.scope.from.map(instant);
         let after = from.map_or(Text::NONE, |from| say!(" after {from}", "{from} 之后"));
@@ -276,7 +276,7 @@ impl Search {
 
     /// A fault outlasts the longest wait, and so does every loop that polls meanwhile.
     fn event_limit_advice(&self) -> Option<Text> {
-        self.truncated.as_ref().filter(|runs| runs.is_event_limit && self.setup.is_program())?;
+        self.tally.truncated.as_ref().filter(|runs| runs.is_event_limit && self.setup.is_program())?;
         let longest = span(self.durations.longest());
         Some(say!(
             "A loop runs too often during the longest wait, {longest}. Shorten that wait, or sleep longer in the loop.",

@@ -102,10 +102,10 @@ impl Search {
                 tried: pairs().map(|queue| queue.tried).sum(),
                 left: pairs().map(left).sum(),
             },
-            walks: self.walks,
+            walks: self.walks.count,
             from: scope.from,
             to: scope.to,
-            longest: scope.longest.max(self.longest_delay),
+            longest: scope.longest.max(self.tally.longest_delay),
             unreached: if self.status == Status::Found { Vec::new() } else { unreached_lines(&self.setup.scenario) },
         }
     }

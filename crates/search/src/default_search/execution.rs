@@ -2,7 +2,7 @@
 
 use super::choices::Occasion;
 use super::lasso::History;
-use super::request::{Options, Outage, OutageKind, Request};
+use super::options::Options;
 use super::sites::class_of;
 use crate::budget::Budget;
 use crate::counterexample::{Found, unended};
@@ -11,6 +11,7 @@ use crate::downtime::{Downtime, DowntimeLimit, downtimes};
 use crate::fault_space::FaultSpace;
 use crate::injection::Injector;
 use crate::watch::{Record, Tape, Watch};
+use crate::{Outage, OutageKind, Request};
 use faultline_check::Property;
 use faultline_check::PropertyKind;
 use faultline_program::ProgramNode;
@@ -74,6 +75,8 @@ pub(super) struct Setup {
     pub properties: Vec<&'static Property>,
     pub limits: Limits,
     pub space: FaultSpace,
+    /// Whether a user has listed the faults.
+    pub has_chosen_faults: bool,
     /// Whether a clock jump can matter: for a program, whether any run so far has read a clock.
     pub reads_clock: bool,
     pub looks_beyond: bool,
@@ -89,6 +92,7 @@ impl Setup {
         properties: Vec<&'static Property>,
         request: &Request,
         options: &Options,
+        chosen: Option<Budget>,
         faults_max: u8,
     ) -> Setup {
         let topology = scenario.protocol.topology(&scenario.values);
@@ -98,7 +102,8 @@ impl Setup {
         }
 
         let only_kind = request.only.and_then(|only| only.kind.fault_kind());
-        let chosen = options.faults.clone().or(only_kind.map(|kind| Budget::up_to(space.budget.in_all(), &[kind])));
+        let has_chosen_faults = chosen.is_some();
+        let chosen = chosen.or(only_kind.map(|kind| Budget::up_to(space.budget.in_all(), &[kind])));
         if let Some(chosen) = chosen {
             space = space.restricted_to(&chosen);
         }
@@ -116,6 +121,7 @@ impl Setup {
             properties,
             limits: Limits::default(),
             space,
+            has_chosen_faults,
             looks_beyond: options.looks_beyond,
             plans_single_faults: true,
             plans_all_lengths: protocol.source().is_some(),

@@ -37,10 +37,10 @@ impl Search {
         };
 
         let work = search.work();
-        let runs = search.runs;
+        let runs = search.tally.runs;
         search.run_slice(SLICE);
         self.fewer_faults.work += search.work() - work;
-        self.runs += search.runs - runs;
+        self.tally.runs += search.tally.runs - runs;
 
         for (own, other) in self.findings.0.iter_mut().zip(&search.findings.0) {
             own.is_reached |= other.is_reached;

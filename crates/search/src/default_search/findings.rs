@@ -3,8 +3,8 @@
 use super::execution::{Execution, Setup};
 use super::planner::Scope;
 use super::reasons::{Excluded, repaired};
-use super::request::Outage;
 use super::simplification::simplified;
+use crate::Outage;
 use crate::counterexample::{Found, NUDGES, Trial};
 use crate::downtime::DowntimeLimit;
 use crate::fault_injection::SearchParameters;

@@ -11,7 +11,7 @@
 //! - An [abstraction](any_faults) tries to verify a program's invariants for any number of faults.
 //! - The [model checker](crate::checker) tries to verify the rest for the assumed number.
 //! - The plan and the sampler run again for [fewer faults](fewer_faults), where those have no proof.
-//! - [Random walks](crate::random_walk) reach violations that take many faults, such as several elections.
+//! - [Random walks](walks) reach violations that take many faults, such as several elections.
 //! - [Races](races) inside SQL statements come late, because typing cannot reproduce them.
 //! - [Guided runs](sampler::Guided) spend the rest of the budget on a proof's [exceptions], if it has any.
 //!
@@ -28,16 +28,16 @@ mod execution;
 mod fewer_faults;
 mod findings;
 mod frontier;
-mod gaps;
 mod lasso;
 mod lengths;
 mod long_runs;
 mod no_proof;
+mod options;
 mod planner;
+mod proofs;
 mod races;
 mod reasons;
 mod report;
-mod request;
 mod rows;
 mod sampler;
 mod schedule;
@@ -45,10 +45,13 @@ mod search;
 mod simplification;
 mod sites;
 mod source;
+mod tally;
 mod target;
+mod timed_runs;
+mod walks;
 mod workload;
 
 pub use coverage::{Coverage, KindCoverage, PropertyCoverage, PropertyResult};
+pub use options::Options;
 pub use report::{DefaultSearchReport, ExplainedCounterexample, Status};
-pub use request::{Options, Outage, OutageKind, Request, STEPS_DEFAULT};
 pub use search::Search;

@@ -1,9 +1,9 @@
 //! Why a search has no proof, and the change that is most likely to give one.
 
-use super::request::LONGER_FACTOR;
 use super::search::Search;
 use crate::brief::NextStep;
 use crate::checker::{Checker, End};
+use crate::request::LONGER_FACTOR;
 use crate::verdicts::Verdicts;
 use faultline_sim::time::Span;
 use faultline_text::{Text, say};

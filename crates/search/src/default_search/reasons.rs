@@ -6,7 +6,7 @@ use super::candidate::recovery;
 use super::execution::Setup;
 use super::findings::trial;
 use super::planner::Scope;
-use super::request::Outage;
+use crate::Outage;
 use crate::counterexample::Found;
 use crate::downtime::{Downtime, downtimes};
 use crate::threshold::duration;

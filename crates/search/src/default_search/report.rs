@@ -129,7 +129,7 @@ impl Search {
 
         DefaultSearchReport {
             status: self.status,
-            runs: self.runs,
+            runs: self.tally.runs,
             steps: self.steps(),
             percent_spent: self.percent_spent(),
             summary,
@@ -137,7 +137,7 @@ impl Search {
             already,
             answer,
             others,
-            untriggered: self.untriggered.clone(),
+            untriggered: self.tally.untriggered.clone(),
             coverage: self.coverage(&verdicts),
             verdicts,
             can_go_further: self.can_go_further(),
@@ -170,8 +170,8 @@ impl Search {
                 say!("Model checking: {states} states so far.", "正在进行模型检查：已搜索 {states} 个状态。")
             }
             None => {
-                let runs = counted(self.runs, "run");
-                say!("Searching: {runs} so far.", "正在搜索：已运行 {} 次。", grouped(self.runs))
+                let runs = counted(self.tally.runs, "run");
+                say!("Searching: {runs} so far.", "正在搜索：已运行 {} 次。", grouped(self.tally.runs))
             }
         };
 

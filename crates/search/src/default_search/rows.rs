@@ -19,12 +19,8 @@ use faultline_sim::fault::Fault;
 use faultline_sim::time::Span;
 use faultline_text::{Text, counted, grouped, say};
 
-impl crate::Search for Search {
-    fn advance(&mut self, steps: u32) -> bool {
-        self.run_slice(steps)
-    }
-
-    fn verdicts(&self) -> Verdicts {
+impl Search {
+    pub(super) fn current_verdicts(&self) -> Verdicts {
         let scenario = &self.setup.scenario;
         let topology = &self.setup.topology;
         let mut beyond = Vec::new();
@@ -58,9 +54,7 @@ impl crate::Search for Search {
         }
         verdicts
     }
-}
 
-impl Search {
     /// What the runs show, regardless of any warning.
     pub(crate) fn rows(&self) -> Vec<Row> {
         let all = self.setup.properties.iter().zip(&self.findings.0).enumerate();
@@ -131,21 +125,21 @@ impl Search {
         if self.status == Status::Found {
             return Some(Row::STOPPED);
         }
-        if self.untriggered.is_some() {
+        if self.tally.untriggered.is_some() {
             return Some(Text::new("one of the run's own faults never triggered", "本次运行自带的故障未被触发"));
         }
 
-        let truncated = self.truncated.as_ref().filter(|runs| runs.faults < 2 && is_unproved(runs.faults));
+        let truncated = self.tally.truncated.as_ref().filter(|runs| runs.faults < 2 && is_unproved(runs.faults));
         let pending = finding.pending_with.filter(|faults| is_unproved(*faults)).map(|_| Row::PENDING);
         let doubt = self.checker.as_ref().and_then(|checker| checker.results()[index].doubt.clone());
         finding.limit.clone().or_else(|| truncated.map(|runs| runs.limit.clone())).or(pending).or(doubt)
     }
 
     fn extent(&self, property: &Property, proof: Option<Proof>) -> Text {
-        let runs = counted(self.runs, "run");
-        let number = grouped(self.runs);
+        let runs = counted(self.tally.runs, "run");
+        let number = grouped(self.tally.runs);
         let most = self.setup.space.budget.in_all();
-        let (runs, number) = match if self.walked.contains(&property.id) { self.walks } else { 0 } {
+        let (runs, number) = match self.walks.count_for(property) {
             0 => (runs, format!("运行 {number} 次")),
             walks => (
                 format!("{runs} and {}", counted(walks, "random walk")),
@@ -204,7 +198,7 @@ impl Search {
 
     /// The runs that a limit has cut short, unless the model checker covers them.
     fn truncation(&self) -> Option<Text> {
-        let truncated = self.truncated.as_ref().filter(|runs| runs.faults > 0 && !self.is_verified())?;
+        let truncated = self.tally.truncated.as_ref().filter(|runs| runs.faults > 0 && !self.is_verified())?;
         let runs = counted(truncated.runs, "run");
         let number = grouped(truncated.runs);
         let limit = &truncated.limit;
@@ -238,8 +232,8 @@ impl Search {
     }
 
     fn notes(&self, verdicts: &Verdicts) -> Vec<Text> {
-        let longest = self.longest_partition.short();
-        let partition = (self.longest_partition > Span::ZERO && !self.is_verified())
+        let longest = self.tally.longest_partition.short();
+        let partition = (self.tally.longest_partition > Span::ZERO && !self.is_verified())
             .then(|| say!("Partitions of up to {longest} were tried.", "尝试过的网络分区最长为 {longest}。"));
         let Some(checker) = &self.checker else { return Vec::from_iter(partition) };
 

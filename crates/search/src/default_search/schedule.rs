@@ -1,8 +1,10 @@
 //! How the default search divides its budget among the plan, the sampler, random walks and the two proofs.
 
+use super::exceptions::Stated;
 use super::planner::Section;
 use super::sampler::Focus;
-use super::search::{Search, Walker};
+use super::search::Search;
+use faultline_check::PropertyKind;
 
 /// A step of a timed run costs about as much as this many transitions of the model checker.
 pub(super) const STEP_COST: u64 = 2;
@@ -13,6 +15,8 @@ const SAMPLES_SHARE: u64 = 3;
 const CHOICES_SHARE: u64 = 8;
 /// The same for races inside statements.
 const RACES_SHARE: u64 = 32;
+/// The same for the guided runs, even if the other timed runs have used up the budget.
+const GUIDED_SHARE_MIN: u64 = 4;
 /// The same for the model checker, once it can only add runs beyond the bounds of a proof for any number of faults.
 const BEYOND_BOUNDS_SHARE: u64 = 8;
 
@@ -25,12 +29,13 @@ pub(super) struct Spent {
     pub pairs: u64,
     pub beyond: u64,
     pub samples: u64,
-    pub walks: u64,
     pub races: u64,
     pub choices: u64,
     pub guided: u64,
     /// In transitions, once the model checker has had its early turn.
     pub early_check: Option<u64>,
+    /// How often the plan has started again.
+    pub replans: u8,
 }
 
 #[derive(Clone, Copy)]
@@ -57,7 +62,7 @@ impl Search {
 
     /// The stages come in the order of how soon they usually find a violation, and of how simple that is.
     pub(super) fn next_work(&self) -> Option<Work> {
-        let Spent { singles, lengths, actions, pairs, samples, walks, .. } = self.spent;
+        let Spent { singles, lengths, actions, pairs, samples, .. } = self.spent;
         let quarter = self.request.steps_max / 4;
         let has_singles = self.wants(Section::Singles);
         let has_pairs = self.wants(Section::Pairs);
@@ -79,7 +84,7 @@ impl Search {
 
         // A protocol's walks begin early, because timed runs rarely get through several elections. A program's come last,
         // because few of them replay with the faults that it assumes.
-        if has_walks && !self.setup.is_program() && self.steps() >= quarter / 8 && walks < self.steps() {
+        if has_walks && !self.setup.is_program() && self.steps() >= quarter / 8 && self.walks.steps < self.steps() {
             return Some(Work::Walk);
         }
 
@@ -132,6 +137,28 @@ impl Search {
         turn.or_else(|| self.wanted_focus().map(Work::Guided))
     }
 
+    /// What the guided runs aim at, if a proof leaves anything out and there is budget left.
+    ///
+    /// A program's proof for fewer faults than assumed counts too, so that assuming more does not lose these runs.
+    fn wanted_focus(&self) -> Option<Focus> {
+        let steps_max = self.request.steps_max;
+        if !self.guided.has_more() || (self.steps() >= steps_max && self.spent.guided >= steps_max / GUIDED_SHARE_MIN) {
+            return None;
+        }
+
+        let mut proofs = Vec::new();
+        for (index, (property, finding)) in self.setup.properties.iter().zip(&self.findings.0).enumerate() {
+            if property.kind != PropertyKind::Sometimes && !finding.is_settled() {
+                proofs.extend(self.stated_proof(index));
+            }
+        }
+        let assumed = self.setup.space.budget.in_all();
+        proofs.retain(|proof| self.setup.is_program() || matches!(proof, Stated::Timed(it) if it.faults == assumed));
+
+        let exceptions = self.exceptions(&proofs);
+        (!exceptions.is_empty()).then(|| Focus { races: exceptions.has_races, drift: exceptions.has_drift() })
+    }
+
     /// A proof makes the pairs and the other lengths unnecessary, and one without bounds the single faults too. The sampler
     /// and the guided runs try what it leaves out.
     ///
@@ -156,7 +183,7 @@ impl Search {
     }
 
     pub(super) fn wants_walks(&self) -> bool {
-        !matches!(self.walker, Walker::Done) && !self.is_verified()
+        self.walks.has_more() && !self.is_verified()
     }
 
     /// A proof has tried every option.
@@ -232,7 +259,7 @@ impl Search {
 
     /// All that has been done, in transitions of the model checker.
     pub(super) fn work(&self) -> u64 {
-        (self.steps() + self.spent.walks + self.spent.races + self.long_runs.steps) * STEP_COST
+        (self.steps() + self.walks.steps + self.spent.races + self.long_runs.steps) * STEP_COST
             + self.fewer_faults.work
             + self.any_faults.work
             + self.checker_work()
@@ -243,7 +270,8 @@ impl Search {
     pub fn percent_spent(&self) -> u8 {
         let plan = self.plan_max().saturating_mul(STEP_COST);
         let plan_and_proof = if self.is_checkable { plan.max(self.options.checker.work_max) } else { plan };
-        let others = (self.request.steps_max / SAMPLES_SHARE).saturating_add(self.walks_max).saturating_mul(STEP_COST);
+        let others =
+            (self.request.steps_max / SAMPLES_SHARE).saturating_add(self.walks.steps_max).saturating_mul(STEP_COST);
         let single_faults = if self.setup.is_program() { plan } else { 0 };
         let all =
             [others, single_faults, self.any_faults.work_max].into_iter().fold(plan_and_proof, u64::saturating_add);

@@ -12,7 +12,7 @@
 mod branch;
 mod injection_points;
 mod reach;
-mod request;
+mod report;
 mod rows;
 mod search;
 mod sharing;
@@ -23,14 +23,16 @@ mod words;
 pub use crate::budget::{Allowance, Budget, FAULTS_IN_ALL_MAX, IN_ALL_DEFAULT};
 pub use crate::counterexample::Found;
 pub use reach::{Reach, Reached};
-pub use request::{BY_ORDER, Counterexample, FaultInjectionReport, SearchRequest};
-pub(crate) use request::{breakable, timed};
+pub use report::{Counterexample, FaultInjectionReport};
 pub use search::Search;
 pub use summary::{in_words, kinds_of, memory};
 
 use crate::share::Share;
+use crate::{Limits, Request};
 use faultline_check::{Property, PropertyKind};
+use faultline_link::parsing::Read;
 use faultline_scenario::Scenario;
+use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::window::{long_enough, with_more_faults};
 use faultline_sim::fault::Fault;
 use faultline_sim::fault_kind::FaultKind;
@@ -52,7 +54,7 @@ pub struct SearchParameters {
     pub budget: Budget,
     /// The stop condition.
     pub stop_condition: StopCondition,
-    pub bounds: Bounds,
+    pub limits: Limits,
     /// Whether to prune runs that reach a visited state. Tests turn it off to check that the result is the same.
     pub merging: bool,
     /// This worker's share of the search tree.
@@ -68,17 +70,29 @@ pub enum StopCondition {
     Each,
 }
 
-/// Resource limits.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Bounds {
-    pub runs_max: u64,
-    /// An estimate.
-    pub memory_bytes_max: u64,
+impl Request {
+    /// What timed fault injection searches for this request. Its runs last until the faults have had their effect.
+    pub fn parameters(&self, catalogue: Catalogue) -> Read<SearchParameters> {
+        Ok(self.parameters_within_run(catalogue)?.with_extended_horizon())
+    }
+
+    /// The same with runs as long as the scenario's own.
+    pub fn parameters_within_run(&self, catalogue: Catalogue) -> Read<SearchParameters> {
+        let usual = SearchParameters::of(self.timed_scenario(catalogue)?);
+        let properties = self.named_or_safety(&usual.scenario)?;
+        let budget = match (self.chosen_faults(&usual.scenario)?, self.at_most) {
+            (Some(chosen), _) => chosen,
+            (None, Some(at_most)) => usual.budget.with_in_all(at_most),
+            (None, None) => usual.budget.clone(),
+        };
+        let stop_condition = StopCondition::of(self);
+        Ok(SearchParameters { from: self.from, properties, budget, stop_condition, limits: self.limits, ..usual })
+    }
 }
 
-impl Default for Bounds {
-    fn default() -> Bounds {
-        Bounds { runs_max: 5_000_000, memory_bytes_max: 512 * 1024 * 1024 }
+impl StopCondition {
+    pub(crate) fn of(request: &Request) -> StopCondition {
+        if request.keeps_going { StopCondition::Each } else { StopCondition::First }
     }
 }
 
@@ -92,21 +106,19 @@ impl SearchParameters {
             to: None,
             budget: Budget::up_to(IN_ALL_DEFAULT, &[FaultKind::Crash, FaultKind::Drop]),
             stop_condition: StopCondition::First,
-            bounds: Bounds::default(),
+            limits: Limits::default(),
             merging: true,
             share: Share::WHOLE,
         }
     }
-}
 
-impl SearchParameters {
     /// One worker's share of the search and of its resource limits.
     #[must_use]
     pub fn shared(self, share: Share) -> SearchParameters {
-        let Bounds { runs_max, memory_bytes_max } = self.bounds;
+        let Limits { runs_max, memory_bytes_max, .. } = self.limits;
         let of = u64::from(share.of);
-        let bounds = Bounds { runs_max: runs_max.div_ceil(of), memory_bytes_max: memory_bytes_max / of };
-        SearchParameters { share, bounds, ..self }
+        let limits = Limits { runs_max: runs_max.div_ceil(of), memory_bytes_max: memory_bytes_max / of, ..self.limits };
+        SearchParameters { share, limits, ..self }
     }
 
     /// Extends the injection window to cover the scenario's activity, and each run until the faults have had their

@@ -1,18 +1,14 @@
 //! The verdicts of a search of chosen faults.
 
-use super::{Counterexample, FaultInjectionReport, Progress, Search, SearchParameters, SearchStatus};
+use super::{Counterexample, Progress, SearchParameters, SearchStatus};
 use crate::verdicts::{Row, Verdicts};
 use faultline_check::{Property, PropertyKind};
-use faultline_scenario::program::{Warning, warnings};
+use faultline_scenario::program::Warning;
 use faultline_scenario::words::span;
 use faultline_text::{counted, grouped, say};
 
 impl Progress {
-    pub fn verdicts(&self, parameters: &SearchParameters, found: &[Counterexample]) -> Verdicts {
-        self.warned_verdicts(parameters, found, &|| warnings(&parameters.scenario, false))
-    }
-
-    pub(super) fn warned_verdicts(
+    pub(super) fn verdicts(
         &self,
         parameters: &SearchParameters,
         found: &[Counterexample],
@@ -48,15 +44,5 @@ impl Progress {
         let until = span(scenario.until);
         verdicts.left_out.extend((self.cut > 0).then(|| say!("anything after {until}", "{until} 之后的行为")));
         verdicts
-    }
-}
-
-impl crate::Search for Search {
-    fn advance(&mut self, steps: u32) -> bool {
-        self.run_slice(steps) != SearchStatus::Searching
-    }
-
-    fn verdicts(&self) -> Verdicts {
-        FaultInjectionReport::of(self).table
     }
 }

@@ -4,10 +4,11 @@ use super::branch::{Advance, Branch};
 use super::injection_points::InjectionPoints;
 use super::sharing;
 use super::visited::{StateKey, Visited};
-use super::{Progress, SearchParameters, SearchStatus, StopCondition};
+use super::{FaultInjectionReport, Progress, SearchParameters, SearchStatus, StopCondition};
 use crate::counterexample::{Found, Trial};
 use crate::cycles::is_between_instants;
 use crate::watch::{Mark, Record, Watch};
+use crate::{Effort, Verdicts};
 use faultline_scenario::program::{Warning, warnings};
 use faultline_sim::driver::{Driver, Limits};
 use faultline_sim::fault::{FAULTS_MAX, Fault};
@@ -39,6 +40,8 @@ pub struct Search {
     found: Vec<Found>,
     /// The iteration (1 for no faults) and position of each counterexample.
     found_at: Vec<(u8, u64)>,
+    /// How many steps had been taken at the latest counterexample.
+    steps_at_violation: u64,
     progress: Progress,
     warnings: OnceLock<Vec<Warning>>,
 }
@@ -70,6 +73,7 @@ impl Search {
             keeps_deadlines: parameters.scenario.faults.iter().any(|fault| matches!(fault, Fault::First { .. })),
             found: Vec::new(),
             found_at: Vec::new(),
+            steps_at_violation: 0,
             progress: Progress {
                 status: SearchStatus::Searching,
                 runs: 0,
@@ -204,7 +208,7 @@ impl Search {
                 self.progress.candidates += 1;
                 self.progress.runs += 1;
                 self.branches.push(next);
-                self.enforce_bounds();
+                self.enforce_limits();
             }
             return;
         }
@@ -324,6 +328,7 @@ impl Search {
                 // A violation that needs no added fault does not end the search.
                 let can_stop = self.parameters.stop_condition == StopCondition::First && !found.added.is_empty();
                 self.found.push(found);
+                self.steps_at_violation = self.progress.steps;
                 self.found_at.push((1 + self.progress.depth, self.progress.place));
                 self.unsettled[index] = false;
                 if can_stop || !self.unsettled.contains(&true) {
@@ -337,13 +342,34 @@ impl Search {
         self.visited.bytes() + self.branches.len() as u64 * BRANCH_BYTES + self.record.bytes()
     }
 
-    fn enforce_bounds(&mut self) {
-        if self.progress.runs > self.parameters.bounds.runs_max {
+    fn enforce_limits(&mut self) {
+        let Progress { runs, steps, .. } = self.progress;
+        let limits = self.parameters.limits;
+        let is_lingering = !self.found.is_empty() && steps - self.steps_at_violation >= limits.steps_after_violation;
+        if runs > limits.runs_max || steps >= limits.steps_max || is_lingering {
             self.progress.status = SearchStatus::OutOfRuns;
-        } else if self.progress.runs.is_multiple_of(256)
-            && self.memory_bytes() > self.parameters.bounds.memory_bytes_max
-        {
+        } else if runs.is_multiple_of(256) && self.memory_bytes() > limits.memory_bytes_max {
             self.progress.status = SearchStatus::OutOfMemory;
+        }
+    }
+}
+
+impl crate::Search for Search {
+    fn advance(&mut self, steps: u32) -> bool {
+        self.run_slice(steps) != SearchStatus::Searching
+    }
+
+    fn verdicts(&self) -> Verdicts {
+        FaultInjectionReport::of(self).verdicts
+    }
+
+    fn effort(&self) -> Effort {
+        Effort { runs: self.progress.runs, states: 0 }
+    }
+
+    fn stop(&mut self) {
+        if self.progress.status == SearchStatus::Searching {
+            self.progress.status = SearchStatus::OutOfRuns;
         }
     }
 }

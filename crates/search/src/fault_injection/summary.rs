@@ -1,6 +1,7 @@
 //! User-facing summaries of a search: statistics, fault descriptions and counterexample links.
 
-use super::{Budget, Counterexample, FaultInjectionReport, SearchRequest};
+use super::{Budget, Counterexample, FaultInjectionReport};
+use crate::Request;
 use faultline_protocol::parameter::{Choice, Parameter, Value};
 use faultline_protocol::{Family, Protocol};
 use faultline_scenario::Scenario;
@@ -57,7 +58,7 @@ fn servers(listed: &Listed) -> Option<u32> {
     }
 }
 
-impl SearchRequest {
+impl Request {
     /// A fault-free scenario with a deliberate mistake, and the search that exposes it. The fault budget is that of the
     /// scenario that demonstrates the mistake. Random walks come first.
     pub fn of_mistake(
@@ -65,7 +66,7 @@ impl SearchRequest {
         protocol: &'static dyn Protocol,
         parameter: &'static Parameter,
         mistake: &Choice,
-    ) -> (Scenario, SearchRequest) {
+    ) -> (Scenario, Request) {
         let shown = shown(catalogue, protocol, parameter, mistake);
         let mut scenario = shown.map_or_else(|| Scenario::of(protocol), |listed| listed.scenario());
         scenario.values.set(parameter.key, Value::Choice(mistake.key));
@@ -77,12 +78,12 @@ impl SearchRequest {
 
         let counted =
             budget.allowances().iter().map(|allowance| format!("{}={}", allowance.kind.key(), allowance.most));
-        let request = SearchRequest {
+        let request = Request {
             properties: mistake.breaks.iter().map(|id| (*id).to_owned()).collect(),
-            faults: counted.collect::<Vec<_>>().join(","),
+            faults: (budget.in_all() > 0).then(|| counted.collect::<Vec<_>>().join(",")),
             at_most: (!faults.is_empty()).then_some(budget.in_all()),
             walks_first: true,
-            ..SearchRequest::of(&Link::of(scenario.clone()))
+            ..Request::of(&Link::of(scenario.clone()))
         };
         (scenario, request)
     }
@@ -107,12 +108,6 @@ impl SearchRequest {
             Text::new("See the recorded counterexample: ", "可以查看已有的反例：")
         };
         Some((words, listed))
-    }
-
-    /// The same request with at most this many faults of these kinds per run.
-    pub fn with_kinds(self, kinds: impl IntoIterator<Item = FaultKind>, at_most: u8) -> SearchRequest {
-        let keys: Vec<&str> = kinds.into_iter().map(FaultKind::key).collect();
-        SearchRequest { faults: keys.join(","), at_most: Some(at_most), ..self }
     }
 }
 
@@ -229,7 +224,7 @@ mod tests {
             at: (3, 0),
             found_at: Vec::new(),
             unreached: Vec::new(),
-            table: crate::Verdicts::default(),
+            verdicts: crate::Verdicts::default(),
         };
         let figures = report.figures(2_000_000).map(|(_, figure)| figure);
         assert_eq!(figures, ["48,210", "24,105", "7", "2", "2 MB"]);

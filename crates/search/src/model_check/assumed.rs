@@ -13,7 +13,7 @@ use faultline_sim::fault_kind::FaultKind;
 /// It has no delays or clock faults, which need time, and no pauses, during which a node's inbox grows forever. Nor does it
 /// have the protocol's own faults, some of which last until another one ends them. With `is_symmetric`, it has only the
 /// kinds that symmetry reduction allows.
-pub fn assumed_faults(scenario: &Scenario, is_symmetric: bool) -> (Budget, Faults) {
+pub(super) fn assumed_faults(scenario: &Scenario, is_symmetric: bool) -> (Budget, Faults) {
     let assumptions = in_force(scenario, &scenario.protocol.topology(&scenario.values));
     let mut kinds = vec![FaultKind::PowerLoss, FaultKind::Drop];
     if !assumptions.excluded.contains(&DUPLICATES) {

@@ -13,15 +13,16 @@ mod rows;
 mod search;
 mod steering;
 
-pub use assumed::assumed_faults;
-pub use report::{ModelCheckReport, Verdict, VerdictSummary};
-pub use request::{Bounds, CheckRequest, ValidatedRequest};
+pub use report::ModelCheckReport;
+pub use request::Model;
 pub use rows::{discard_results_of_limits, left_out, verdicts};
 pub use search::OrderSearch;
 
+use crate::Limits;
 use crate::counterexample::Trial;
 use crate::fault_injection::{self, Budget, Found, Search, SearchParameters, StopCondition};
 use crate::injection::{Injector, Subjects};
+use assumed::assumed_faults;
 use faultline_check::search::{self as untimed, Finding, Options, Outcome, Watch};
 use faultline_check::state_space::{
     ALLOWANCES_MAX, Allowance, Budget as Faults, CustomFaultCall, Ordered, StateSpace, TimerRule, WorldState, apart,
@@ -84,7 +85,7 @@ pub fn places(kind: FaultKind) -> bool {
     allowed(kind).is_ok()
 }
 
-/// Why a timer rule must not be offered for a scenario: it would miss runs that [`TimerRule::Patient`] finds.
+/// Why a timer rule must not be offered for a scenario: it would miss runs that [`TimerRule::WhenIdle`] finds.
 pub fn timer_conflict(scenario: &Scenario, rule: TimerRule) -> Option<Text> {
     (rule == TimerRule::Any && scenario.protocol.depends_on_clocks(&scenario.values)).then_some(Text::new(
         "the “any” timer rule freezes clocks, but this scenario reads them, so leases, TTLs and deadlines would never \
@@ -163,9 +164,9 @@ fn as_timed_run(
             let parameters =
                 SearchParameters { properties: vec![property], ..SearchParameters::of(fault_free.clone()) };
             let budget = Budget::of_faults(&faults)?;
-            let bounds = fault_injection::Bounds { runs_max: RUNS_MAX, ..fault_injection::Bounds::default() };
+            let limits = Limits { runs_max: RUNS_MAX, ..Limits::default() };
             let (_, found) =
-                Search::new(SearchParameters { budget, stop_condition: StopCondition::First, bounds, ..parameters })
+                Search::new(SearchParameters { budget, stop_condition: StopCondition::First, limits, ..parameters })
                     .finish();
             found
                 .into_iter()

@@ -1,10 +1,10 @@
 //! The model checker's serialisable report.
 
 use super::search::OrderSearch;
-use crate::fault_injection::{Budget, Counterexample, memory};
-use crate::{Search as _, Verdicts};
-use faultline_check::PropertyKind;
-use faultline_check::search::{End, Identity, Outcome};
+use crate::fault_injection::{Budget, memory};
+use crate::verdicts::Row;
+use crate::{Search as _, Verdict, Verdicts};
+use faultline_check::search::{End, Finding, Identity, Outcome};
 use faultline_scenario::program::unreached_lines;
 use faultline_text::Text;
 use faultline_text::say;
@@ -29,37 +29,10 @@ pub struct ModelCheckReport {
     pub sentence: Text,
     /// The risk of a fingerprint collision, once the search has ended.
     pub identity: Option<Text>,
-    /// The verdict on each property, once the search has ended.
-    pub verdicts: Vec<Verdict>,
     /// The lines of a program that no run reached, once the search has ended without a counterexample.
     pub unreached: Vec<(u16, String)>,
-    pub table: Verdicts,
-}
-
-/// A property's verdict over all runs searched.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Verdict {
-    /// The property's ID.
-    pub property: String,
-    /// The summary of the verdict.
-    pub summary: VerdictSummary,
-    /// The counterexample, if there is one and it replays.
-    pub opens: Option<Counterexample>,
-    /// Whether a random walk found the run, so that a shorter one may exist.
-    pub by_random_walk: bool,
-}
-
-/// See [`Verdict`].
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum VerdictSummary {
-    Holds,
-    /// With the counterexample's length in steps.
-    Violated(u32),
-    /// A reachability property, with its witness's length in steps.
-    Seen(u32),
-    NotSeen,
-    /// Undecided: the search ended early.
-    Undecided,
+    /// It has no rows until the search has ended.
+    pub verdicts: Verdicts,
 }
 
 impl ModelCheckReport {
@@ -67,18 +40,6 @@ impl ModelCheckReport {
     pub fn of(search: &OrderSearch) -> ModelCheckReport {
         let progress = search.progress;
         let report = search.report.as_ref().filter(|report| search.found.len() >= report.findings.len());
-        let verdicts: Vec<Verdict> = report.map_or_else(Vec::new, |report| {
-            let findings = report.findings.iter().zip(&search.found);
-            findings
-                .map(|(finding, found)| Verdict {
-                    property: finding.id.to_owned(),
-                    summary: VerdictSummary::of(&finding.outcome),
-                    opens: found.as_ref().map(Counterexample::of),
-                    by_random_walk: finding.by_random_walk,
-                })
-                .collect()
-        });
-
         let identity = report.map(|report| match report.identity {
             Identity::Exact => Text::new("States were compared exactly, so collisions are impossible", "状态经过精确比较，不存在哈希冲突"),
             Identity::Fingerprint { collision_odds } => say!(
@@ -96,9 +57,8 @@ impl ModelCheckReport {
             memory_bytes: progress.memory_bytes,
             sentence: Text::same(""),
             identity,
-            verdicts,
             unreached: Vec::new(),
-            table: search.verdicts(),
+            verdicts: report.map_or_else(Verdicts::default, |_| search.verdicts()),
         };
 
         if search_report.end.is_some() && search_report.broken().is_none() {
@@ -109,14 +69,17 @@ impl ModelCheckReport {
         search_report.sentence = match search_report.end {
             None if search.report.is_some() => Text::new("Building the counterexample", "正在生成反例"),
             None => search_report.progress_sentence(),
-            Some(end) => search_report.covered(end, topology.nodes.len(), &search.budget),
+            Some(end) => match report.and_then(|report| report.findings.iter().find(|it| is_violation(it))) {
+                Some(finding) => search_report.found(finding),
+                None => search_report.covered(end, topology.nodes.len(), &search.budget),
+            },
         };
         search_report
     }
 
     /// The first property that is violated.
-    pub fn broken(&self) -> Option<&Verdict> {
-        self.verdicts.iter().find(|verdict| matches!(verdict.summary, VerdictSummary::Violated(_)))
+    pub fn broken(&self) -> Option<&Row> {
+        self.verdicts.rows.iter().find(|row| row.verdict == Verdict::Violated)
     }
 
     /// Labelled statistics, given the elapsed time.
@@ -141,6 +104,24 @@ impl ModelCheckReport {
         )
     }
 
+    fn found<S>(&self, finding: &Finding<S>) -> Text {
+        let states = grouped(self.states);
+        let steps = finding.outcome.path().map_or(0, |path| path.steps.len() as u64);
+        if finding.by_random_walk {
+            return say!(
+                "Found by a random walk of {steps} steps after exploring {states} states; a shorter counterexample may exist",
+                "搜索 {states} 个状态后，随机游走 {steps} 步找到反例；可能存在更短的反例"
+            );
+        }
+
+        let found = counted(self.states, "state");
+        let shortest = counted(steps, "step");
+        say!(
+            "Found after exploring {found}; the shortest counterexample has {shortest}",
+            "搜索 {states} 个状态后找到反例，最短为 {steps} 步"
+        )
+    }
+
     fn covered(&self, end: End, nodes: usize, budget: &Budget) -> Text {
         let states = grouped(self.states);
         let depth = self.depth;
@@ -162,24 +143,12 @@ impl ModelCheckReport {
             End::Time | End::Cancelled => Some(("time", "时间")),
         };
 
-        match (limit, self.broken()) {
-            (_, Some(Verdict { summary: VerdictSummary::Violated(steps), by_random_walk: true, .. })) => say!(
-                "Found by a random walk of {steps} steps after exploring {states} states; a shorter counterexample may exist",
-                "搜索 {states} 个状态后，随机游走 {steps} 步找到反例；可能存在更短的反例"
-            ),
-            (_, Some(Verdict { summary: VerdictSummary::Violated(steps), .. })) => {
-                let found = counted(self.states, "state");
-                let shortest = counted((*steps).into(), "step");
-                say!(
-                    "Found after exploring {found}; the shortest counterexample has {shortest}",
-                    "搜索 {states} 个状态后找到反例，最短为 {steps} 步"
-                )
-            }
-            (None, _) => say!(
+        match limit {
+            None => say!(
                 "No violation in {all}: {states} states; not a proof beyond that",
                 "{all_zh}：共 {states} 个状态，未发现性质被违反；结论仅在此范围内成立"
             ),
-            (Some((bound, bound_zh)), _) => say!(
+            Some((bound, bound_zh)) => say!(
                 "Incomplete: the search reached its {bound} limit after {states} states while checking {all}; no violation in the states checked, up to depth {depth}",
                 "搜索未完成：检查{all_zh}时达到{bound_zh}上限；已检查 {states} 个状态（深度 {depth} 以内），未发现违反性质的情况"
             ),
@@ -187,37 +156,6 @@ impl ModelCheckReport {
     }
 }
 
-impl VerdictSummary {
-    fn of<S>(outcome: &Outcome<S>) -> VerdictSummary {
-        let steps = outcome.path().map_or(0, |path| path.steps.len() as u32);
-        match outcome {
-            Outcome::Holds => VerdictSummary::Holds,
-            Outcome::Violated { .. } => VerdictSummary::Violated(steps),
-            Outcome::Seen(_) => VerdictSummary::Seen(steps),
-            Outcome::NotSeen => VerdictSummary::NotSeen,
-            Outcome::Undecided => VerdictSummary::Undecided,
-        }
-    }
-
-    /// The verdict as text, for a property of this kind.
-    pub fn words(self, kind: PropertyKind) -> Text {
-        let counted = match self {
-            VerdictSummary::Violated(steps) | VerdictSummary::Seen(steps) => counted(steps.into(), "step"),
-            _ => String::new(),
-        };
-
-        match (self, kind) {
-            (VerdictSummary::Holds, _) => Text::new("holds in all explored runs", "在搜索过的所有运行中成立"),
-            (VerdictSummary::Violated(steps), PropertyKind::Eventually) => {
-                say!(
-                    "never happens in one run, after a prefix of {counted}",
-                    "某次运行执行 {steps} 步后，该性质再也无法满足"
-                )
-            }
-            (VerdictSummary::Violated(steps), _) => say!("violated in {counted}", "执行 {steps} 步后不再成立"),
-            (VerdictSummary::Seen(steps), _) => say!("reachable in {counted}", "{steps} 步可达"),
-            (VerdictSummary::NotSeen, _) => Text::new("unreachable within these bounds", "在搜索范围内不可达"),
-            (VerdictSummary::Undecided, _) => Text::new("inconclusive: the search ended early", "未判定：搜索提前结束"),
-        }
-    }
+fn is_violation<S>(finding: &Finding<S>) -> bool {
+    matches!(finding.outcome, Outcome::Violated { .. })
 }

@@ -1,6 +1,5 @@
 //! The verdicts of untimed model checking.
 
-use super::OrderSearch;
 use crate::budget::Budget;
 use crate::counterexample::Found;
 use crate::fault_injection::Counterexample;
@@ -80,15 +79,4 @@ pub fn left_out(budget: &Budget, rule: TimerRule) -> Vec<Text> {
         "与 sleep 或超时的竞争，因为“patient”定时器只在没有其他事件时触发",
     ));
     [faults].into_iter().chain(races).collect()
-}
-
-impl crate::Search for OrderSearch {
-    fn advance(&mut self, _steps: u32) -> bool {
-        self.run_batch()
-    }
-
-    fn verdicts(&self) -> Verdicts {
-        let of = |report| verdicts(&self.scenario, &self.budget, self.state_space.rule(), report, &self.found);
-        self.report.as_ref().map_or_else(Verdicts::default, of)
-    }
 }

@@ -1,10 +1,11 @@
 //! Incremental model checking: explores states up to the first violation, then builds a counterexample for each
 //! finding.
 
-use super::request::ValidatedRequest;
-use super::{discard_results_of_limits, shown};
+use super::Model;
+use super::{discard_results_of_limits, shown, verdicts};
 use crate::fault_injection::{Budget, Found};
-use faultline_check::search::{Progress, Report, Search};
+use crate::{Effort, Verdicts};
+use faultline_check::search::{End, Progress, Report, Search};
 use faultline_check::state_space::{StateSpace, WorldState};
 use faultline_scenario::Scenario;
 use std::sync::Arc;
@@ -24,13 +25,13 @@ pub struct OrderSearch {
 }
 
 impl OrderSearch {
-    pub fn new(request: ValidatedRequest) -> OrderSearch {
-        let state_space = Arc::new(request.state_space);
-        let search = Search::shared(state_space.clone(), request.options).with_random_walks();
+    pub fn new(model: Model) -> OrderSearch {
+        let state_space = Arc::new(model.state_space);
+        let search = Search::shared(state_space.clone(), model.options).with_random_walks();
         OrderSearch {
-            scenario: request.scenario,
+            scenario: model.scenario,
             state_space,
-            budget: request.budget,
+            budget: model.budget,
             progress: search.progress(),
             search: Some(search),
             report: None,
@@ -55,5 +56,27 @@ impl OrderSearch {
             self.found.push(shown(&self.scenario, &self.state_space, finding));
         }
         self.found.len() >= report.findings.len()
+    }
+}
+
+impl crate::Search for OrderSearch {
+    fn advance(&mut self, _steps: u32) -> bool {
+        self.run_batch()
+    }
+
+    fn verdicts(&self) -> Verdicts {
+        let of = |report| verdicts(&self.scenario, &self.budget, self.state_space.rule(), report, &self.found);
+        self.report.as_ref().map_or_else(Verdicts::default, of)
+    }
+
+    fn effort(&self) -> Effort {
+        Effort { runs: 0, states: self.progress.distinct }
+    }
+
+    fn stop(&mut self) {
+        if let Some(search) = &mut self.search {
+            search.stop(End::Cancelled);
+        }
+        while !self.run_batch() {}
     }
 }

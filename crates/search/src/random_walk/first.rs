@@ -5,9 +5,10 @@
 //! its catalogue scenarios, so they demonstrate it rather than discover it.
 
 use super::{Replay, Search, SearchParameters};
-use crate::fault_injection::{self, FaultInjectionReport, SearchRequest, SearchStatus, StopCondition};
+use crate::fault_injection::{FaultInjectionReport, SearchStatus, StopCondition};
 use crate::share::Share;
 use crate::teaching::{self, mistakes};
+use crate::{Request, fault_injection};
 use faultline_check::{Property, PropertyKind};
 use faultline_link::parsing::Read;
 use faultline_scenario::Scenario;
@@ -27,7 +28,7 @@ pub struct Exploring {
 
 impl Exploring {
     /// One worker's share of the search.
-    pub fn new(request: &SearchRequest, share: Share, catalogue: Catalogue) -> Read<Exploring> {
+    pub fn new(request: &Request, share: Share, catalogue: Catalogue) -> Read<Exploring> {
         let parameters = request.parameters(catalogue)?.shared(share);
         let walks = if request.walks_first { walks(&parameters, share) } else { None };
         Ok(Exploring { walks, faults: fault_injection::Search::new(parameters) })

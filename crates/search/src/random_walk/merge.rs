@@ -66,7 +66,7 @@ impl Exploring {
             counterexamples.into_iter().map(|(at, found)| (at, found.clone())).unzip();
         let found_none = counterexamples.is_empty();
         // Every worker reports the same warnings.
-        let warnings = || partials.first().map_or_else(Vec::new, |(partial, _)| partial.table.warnings.clone());
+        let warnings = || partials.first().map_or_else(Vec::new, |(partial, _)| partial.verdicts.warnings.clone());
         let mut report = FaultInjectionReport {
             found_at,
             ..FaultInjectionReport::new(&progress, parameters, counterexamples, &warnings)
@@ -76,10 +76,10 @@ impl Exploring {
         report.unreached.retain(|line| partials.iter().all(|(partial, _)| partial.unreached.contains(line)));
 
         // Only the worker whose run reached a limit knows of it.
-        let rows = partials.iter().flat_map(|(partial, _)| &partial.table.rows);
+        let rows = partials.iter().flat_map(|(partial, _)| &partial.verdicts.rows);
         for row in rows.filter(|row| row.verdict == Verdict::NotChecked) {
             let is_passed = |own: &&mut Row| own.property == row.property && own.verdict == Verdict::NoViolationFound;
-            report.table.rows.iter_mut().filter(is_passed).for_each(|own| own.clone_from(row));
+            report.verdicts.rows.iter_mut().filter(is_passed).for_each(|own| own.clone_from(row));
         }
 
         if walks {

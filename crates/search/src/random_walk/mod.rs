@@ -25,12 +25,15 @@ pub use first::{Exploring, walks};
 
 pub(crate) use first::for_default_search;
 
+use crate::Request;
 use crate::fault_injection::{Found, SearchStatus, StopCondition};
 use crate::model_check::{in_order, in_time};
 use crate::share::Share;
 use context::{Context, Draws};
 use faultline_check::Property;
+use faultline_link::parsing::Read;
 use faultline_scenario::Scenario;
+use faultline_scenario::catalogue::Catalogue;
 use report::sentence;
 use shrink::Shrinker;
 
@@ -50,6 +53,21 @@ pub struct SearchParameters {
     pub steps_max: u64,
     /// This worker's share of the walks.
     pub share: Share,
+}
+
+impl Request {
+    /// What random walks search for this request. They leave out the properties that depend on timing.
+    pub fn walk_parameters(&self, catalogue: Catalogue) -> Read<SearchParameters> {
+        let scenario = self.scenario(catalogue)?;
+        let parameters = SearchParameters {
+            properties: self.named_or_safety(&scenario)?,
+            scenario,
+            stop_condition: StopCondition::of(self),
+            steps_max: self.steps_max,
+            share: Share::WHOLE,
+        };
+        Ok(parameters.without_timing_properties())
+    }
 }
 
 impl SearchParameters {

@@ -1,9 +1,9 @@
 //! The report of a random-walk search, in the fault search's format.
 
 use super::Search;
-use crate::Search as _;
 use crate::fault_injection::{Counterexample, FaultInjectionReport, SearchStatus};
 use crate::verdicts::{Row, Verdicts};
+use crate::{Effort, Search as _};
 use faultline_check::Property;
 use faultline_text::Text;
 use faultline_text::say;
@@ -32,7 +32,7 @@ impl Search {
             at: (0, self.last),
             found_at: self.found_at.clone(),
             unreached: Vec::new(),
-            table: self.verdicts(),
+            verdicts: self.verdicts(),
         }
     }
 }
@@ -53,6 +53,16 @@ impl crate::Search for Search {
             }
         };
         Verdicts::of(&self.parameters.scenario, self.parameters.properties.iter().map(row).collect())
+    }
+
+    fn effort(&self) -> Effort {
+        Effort { runs: self.walks, states: 0 }
+    }
+
+    fn stop(&mut self) {
+        if self.status == SearchStatus::Searching {
+            self.status = SearchStatus::OutOfRuns;
+        }
     }
 }
 

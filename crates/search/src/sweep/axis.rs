@@ -1,6 +1,6 @@
 //! What a sweep varies: a parameter of the protocol, or the longest duration of a fault.
 
-use crate::default_search::{Outage, OutageKind};
+use crate::{Outage, OutageKind};
 use faultline_link::parsing::{InputSlice, Read, listed};
 use faultline_protocol::{Parameter, Value};
 use faultline_scenario::Scenario;

@@ -4,7 +4,7 @@
 //! program's parameters for a database's engine and isolation level come first.
 
 use super::axis::{Axis, Dimension};
-use crate::default_search::{Outage, OutageKind};
+use crate::{Outage, OutageKind};
 use faultline_protocol::parameter::ParameterKind;
 use faultline_protocol::{Parameter, Value};
 use faultline_scenario::Scenario;

@@ -10,9 +10,10 @@ pub use grid::{Cell, Grid, Outcome};
 
 use crate::Search as _;
 use crate::Verdict;
-use crate::default_search::{self, DefaultSearchReport, Options, Outage, OutageKind, Search};
+use crate::default_search::{DefaultSearchReport, Options, Search};
 use crate::searchable;
 use crate::share::Share;
+use crate::{Outage, OutageKind};
 use axis::Point;
 use defaults::outages;
 use faultline_check::Property;
@@ -51,17 +52,17 @@ pub struct Sweep {
     catalogue: Catalogue,
     grid: Grid,
     /// The searches that are left to this worker, each with its cell, the next one last.
-    waiting: Vec<(usize, default_search::Request)>,
+    waiting: Vec<(usize, crate::Request)>,
     current: Option<(usize, Search)>,
 }
 
 impl Sweep {
     pub fn new(request: &Request, share: Share, catalogue: Catalogue) -> Read<Sweep> {
         let link = searchable(Link::read(&request.link, catalogue)?)?;
-        let base = default_search::Request {
+        let base = crate::Request {
             properties: request.property.iter().cloned().collect(),
             steps_max: request.steps_max,
-            ..default_search::Request::of(&link)
+            ..crate::Request::of(&link)
         };
         let property = base.checked(&link.scenario, catalogue)?[0];
 
@@ -97,11 +98,11 @@ impl Sweep {
 
             if conflict.is_none() && share.has(index as u64) {
                 let properties = vec![property.id.to_owned()];
-                let request = default_search::Request { link: link.clone(), properties, only, pairs, ..base.clone() };
+                let request = crate::Request { link: link.clone(), properties, only, pairs, ..base.clone() };
                 // The scenario's own kind of fault comes first, so that the cells show where it is enough.
                 if let Some((Outage { kind: OutageKind::Any, longest }, kind)) = only.zip(own_kind) {
                     let only = Some(Outage { kind, longest });
-                    waiting.push((index, default_search::Request { only, pairs: false, ..request.clone() }));
+                    waiting.push((index, crate::Request { only, pairs: false, ..request.clone() }));
                 }
                 waiting.push((index, request));
             }

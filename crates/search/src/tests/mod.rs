@@ -2,16 +2,18 @@
 //! what breaks it. The tests on the catalogue's protocols are in the root package's `tests/searches/`.
 
 use crate::checker::{Checker, End};
-use crate::default_search::{self, Options, Request, Status};
-use crate::fault_injection::{self, Reach, Reached, SearchParameters, SearchRequest, StopCondition};
+use crate::default_search::{Options, Status};
+use crate::fault_injection;
+use crate::fault_injection::{Reach, Reached, SearchParameters, StopCondition};
 use crate::fault_space::FaultSpace;
-use crate::model_check::{CheckRequest, OrderSearch};
+use crate::model_check::OrderSearch;
 use crate::mutation::Mutation;
 use crate::random_walk::{self, Exploring};
 use crate::seed_sweep::Sampling;
 use crate::share::Share;
 use crate::sweep::{self, Axis, Sweep};
-use crate::{Search as _, Verdict, Verdicts, follow_up};
+use crate::{Request, default_search};
+use crate::{Search as _, Stages, Verdict, Verdicts};
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::Link;
 use faultline_scenario::program;
@@ -60,11 +62,11 @@ fn default_search(source: &str, query: &str) -> default_search::Search {
     default_search::Search::new(&Request::of(&link(source, query)), EMPTY).expect("a search")
 }
 
-fn fault_request(source: &str, query: &str, faults: &str) -> SearchRequest {
-    SearchRequest { faults: faults.to_owned(), ..SearchRequest::of(&link(source, query)) }
+fn fault_request(source: &str, query: &str, faults: &str) -> Request {
+    Request::of(&link(source, query)).with_faults(faults)
 }
 
-fn fault_search(request: &SearchRequest) -> fault_injection::Search {
+fn fault_search(request: &Request) -> fault_injection::Search {
     fault_injection::Search::new(request.parameters(EMPTY).expect("a valid request"))
 }
 
@@ -167,7 +169,7 @@ fn merged_shares_have_the_counterexample_and_the_warnings_of_one_search() {
     let report = |share| {
         let mut search = Exploring::new(&request, share, EMPTY).expect("a search");
         while !search.advance(100) {
-            assert_eq!(search.report().table.warnings.len(), 1);
+            assert_eq!(search.report().verdicts.warnings.len(), 1);
         }
         search.report()
     };
@@ -178,9 +180,9 @@ fn merged_shares_have_the_counterexample_and_the_warnings_of_one_search() {
 
     let alone = report(Share::WHOLE);
     assert!(is_done);
-    assert_violated(&together.table, "charged-once");
+    assert_violated(&together.verdicts, "charged-once");
     assert_eq!(together.counterexamples, alone.counterexamples);
-    assert_eq!(together.table.warnings, alone.table.warnings);
+    assert_eq!(together.verdicts.warnings, alone.verdicts.warnings);
 }
 
 #[test]
@@ -194,17 +196,56 @@ fn no_drop_matters_once_the_payment_is_confirmed() {
 #[test]
 fn the_follow_up_checks_the_liveness_that_the_fault_search_skips() {
     let verdicts = |query| {
-        let mut search = fault_search(&fault_request(DELIVERY, query, "drop=1"));
-        let first = search.run();
-        assert_eq!(first.row("delivered"), None);
+        let request = fault_request(DELIVERY, query, "drop=1");
+        let mut search = fault_search(&request);
+        assert_eq!(search.verdicts().row("delivered"), None);
 
-        let SearchParameters { scenario, budget, .. } = search.parameters();
-        let request = Request::of(&link(DELIVERY, query));
-        let second = follow_up::search(scenario, &request, budget, &first, EMPTY).expect("a search").run();
-        follow_up::merged(scenario, first, second)
+        let SearchParameters { scenario, budget, .. } = search.parameters().clone();
+        let following = |earlier: &Verdicts| default_search::Search::following(earlier, &budget, &request, EMPTY);
+        Stages::new(&scenario, &mut search).then(following).run()
     };
     assert_eq!(assert_violated(&verdicts(BROKEN), "delivered"), ["drop"]);
     assert_passes(&verdicts(CORRECT), Verdict::NoViolationFound);
+}
+
+#[test]
+fn fault_injection_gives_up_soon_after_a_violation_if_asked_to() {
+    let status = |steps_after_violation| {
+        let limits = crate::Limits { steps_after_violation, ..crate::Limits::default() };
+        let request = Request { keeps_going: true, limits, ..fault_request(PAYMENT, BROKEN, "drop=2") };
+        let (progress, found) = fault_search(&request).finish();
+        assert_eq!(found.len(), 1);
+        progress.status
+    };
+    assert_eq!(
+        [0, u64::MAX].map(status),
+        [fault_injection::SearchStatus::OutOfRuns, fault_injection::SearchStatus::Covered]
+    );
+}
+
+#[test]
+fn no_later_pass_undoes_a_counterexample() {
+    let scenario = link(PAYMENT, BROKEN).scenario;
+    let mut refuted = default_search(PAYMENT, BROKEN).run();
+    let proved = default_search(PAYMENT, CORRECT).run();
+    assert_passes(&proved, Verdict::Verified);
+
+    assert_violated(&Stages::new(&scenario, &mut refuted).then(|_| Some(proved)).run(), "charged-once");
+}
+
+#[test]
+fn one_request_narrows_the_faults_of_every_engine() {
+    for (faults, is_violated) in [("drop=1", true), ("", false)] {
+        let request = fault_request(PAYMENT, BROKEN, faults);
+        let engines: [&mut dyn crate::Search; 3] = [
+            &mut default_search::Search::new(&request, EMPTY).expect("a search"),
+            &mut fault_search(&request),
+            &mut OrderSearch::new(request.model(EMPTY).expect("a model")),
+        ];
+        for engine in engines {
+            assert_eq!(engine.run().has_violation(), is_violated, "{faults}");
+        }
+    }
 }
 
 #[test]
@@ -214,9 +255,8 @@ fn untimed_model_checking_tells_the_broken_designs_from_the_correct_ones() {
     {
         let verdicts = |query| {
             let properties = vec![property.to_owned()];
-            let request =
-                CheckRequest { properties, faults: faults.to_owned(), ..CheckRequest::of(&link(source, query)) };
-            OrderSearch::new(request.validate(EMPTY).expect("a valid request")).run()
+            let request = Request { properties, ..fault_request(source, query, faults) };
+            OrderSearch::new(request.model(EMPTY).expect("a valid request")).run()
         };
         assert_violated(&verdicts(BROKEN), property);
         assert_passes(&verdicts(CORRECT), Verdict::NoViolationFound);

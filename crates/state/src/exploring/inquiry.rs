@@ -10,8 +10,10 @@ use faultline_check::search::End;
 use faultline_figure::ShownRun;
 use faultline_scenario::Scenario;
 use faultline_scenario::link::Link;
-use faultline_search::default_search::Request;
-use faultline_search::fault_injection::{Counterexample, FAULTS_IN_ALL_MAX, FaultInjectionReport, SearchStatus};
+use faultline_search::Request;
+use faultline_search::fault_injection::{
+    Budget, Counterexample, FAULTS_IN_ALL_MAX, FaultInjectionReport, SearchStatus,
+};
 use faultline_sim::time::Instant;
 use faultline_text::grouped;
 use faultline_text::say;
@@ -116,7 +118,7 @@ impl Inquiry {
                 search_report.counterexamples.first()
             }
             TaskResult::Explored(search_report) => search_report.new_break(),
-            TaskResult::Checked(search_report) => search_report.broken()?.opens.as_ref(),
+            TaskResult::Checked(search_report) => search_report.broken()?.counterexample.as_ref(),
             TaskResult::Searched(report) => Some(&report.headline_violation()?.run),
             _ => None,
         }
@@ -248,7 +250,9 @@ impl Inquiry {
                 question.at_most = Some(more(report.covered?)?);
             }
             (TaskResult::Checked(report), Task::SearchOrders(question))
-                if report.end == Some(End::Complete) && report.broken().is_none() && !question.faults.is_empty() =>
+                if report.end == Some(End::Complete)
+                    && report.broken().is_none()
+                    && question.faults.as_deref() != Some(Budget::NONE) =>
             {
                 question.at_most = Some(more(question.at_most?)?);
             }

@@ -2,6 +2,7 @@
 
 use super::{JobEvent, SLICE_MILLIS};
 use crate::ui::environment::now_ms;
+use faultline_search::share::Share;
 use faultline_state::address::CATALOGUE;
 use faultline_worker::work::{Task, Work};
 use gloo::timers::callback::Timeout;
@@ -24,7 +25,7 @@ impl SlicedTask {
         let running = SlicedTask(next.clone());
         let first = Timeout::new(0, {
             let next = next.clone();
-            move || match Work::begin_within(task, MEMORY_BYTES_MAX, CATALOGUE) {
+            move || match Work::begin(&task.within(MEMORY_BYTES_MAX), Share::WHOLE, CATALOGUE) {
                 Some(work) => Slices { inquiry, work, took_millis: 0.0, reported_millis: 0.0, on_event }.advance(next),
                 None => on_event.emit(JobEvent::TaskLost { inquiry }),
             }

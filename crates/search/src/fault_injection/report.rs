@@ -1,110 +1,15 @@
-//! The serialisable request and report that the page and the worker exchange.
+//! The serialisable report that the worker sends to the page.
 
-use super::{Bounds, Budget, Found, Progress, Search, SearchParameters, SearchStatus, StopCondition};
+use super::{Found, Progress, Search, SearchParameters, SearchStatus};
 use crate::Verdicts;
-use crate::searchable;
-use faultline_check::{Property, PropertyKind};
-use faultline_link::parsing::{InputSlice, Read, listed};
 use faultline_scenario::Scenario;
-use faultline_scenario::catalogue::Catalogue;
-use faultline_scenario::link::{Link, Position};
 use faultline_scenario::notation::Notation;
 use faultline_scenario::program::{Warning, unreached_lines};
 use faultline_sim::time::Instant;
 use faultline_sim::trace::EventIndex;
 use faultline_text::Text;
-use faultline_text::say;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
-
-/// The error for a fault search on an untimed interleaving.
-pub const BY_ORDER: Text = Text::new(
-    "a fault search needs a timed run, but this run is an untimed interleaving",
-    "故障搜索需要带时间信息的运行，而本次运行只有事件顺序，没有时间信息",
-);
-
-/// A search request.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct SearchRequest {
-    /// The scenario; faults are added only after its instant, if it has one.
-    pub link: String,
-    /// Property IDs; all safety properties if empty.
-    pub properties: Vec<String>,
-    /// In the syntax of [`Budget::read`]; crashes and dropped messages if empty.
-    pub faults: String,
-    /// The maximum number of faults per run; see [`Budget::read`] for the default.
-    pub at_most: Option<u8>,
-    /// The stop condition.
-    pub stop_condition: StopCondition,
-    pub bounds: Bounds,
-    /// Whether to try random walks first, where they apply; see [`crate::random_walk`].
-    pub walks_first: bool,
-}
-
-impl SearchRequest {
-    /// Any safety property, crashes and dropped messages, one fault, then two.
-    pub fn of(link: &Link) -> SearchRequest {
-        SearchRequest {
-            link: link.to_string(),
-            properties: Vec::new(),
-            faults: String::new(),
-            at_most: None,
-            stop_condition: StopCondition::First,
-            bounds: Bounds::default(),
-            walks_first: false,
-        }
-    }
-
-    /// Parses and validates the request.
-    pub fn parameters(&self, catalogue: Catalogue) -> Read<SearchParameters> {
-        let link = timed(&self.link, catalogue)?;
-        let mut parameters = SearchParameters {
-            from: link.at.and_then(Position::last_complete_instant),
-            stop_condition: self.stop_condition,
-            bounds: self.bounds,
-            ..SearchParameters::of(link.scenario)
-        };
-
-        let protocol = parameters.scenario.protocol;
-        if !self.properties.is_empty() {
-            parameters.properties =
-                self.properties.iter().map(|id| breakable(&parameters.scenario, id)).collect::<Read<_>>()?;
-        }
-
-        if !self.faults.is_empty() {
-            let topology = protocol.topology(&parameters.scenario.values);
-            parameters.budget = Budget::read(&self.faults, self.at_most, protocol, &topology)?;
-        } else if let Some(at_most) = self.at_most {
-            parameters.budget = parameters.budget.with_in_all(at_most);
-        }
-
-        Ok(parameters.with_extended_horizon())
-    }
-}
-
-/// Parses the link of a timed run; rejects an untimed interleaving.
-pub(crate) fn timed(link: &str, catalogue: Catalogue) -> Read<Link> {
-    let link = searchable(Link::read(link, catalogue)?)?;
-    if link.scenario.schedule.is_some() {
-        return Err(InputSlice::of("order")
-            .bad(BY_ORDER, Text::new("Remove “order” from the link", "请从链接中去掉 order 参数")));
-    }
-    Ok(link)
-}
-
-/// The safety or liveness property with this ID.
-pub(crate) fn breakable(scenario: &Scenario, id: &str) -> Read<&'static Property> {
-    let is_breakable = |property: &&Property| property.kind != PropertyKind::Sometimes;
-    let property = scenario.property(id).and_then(|property| {
-        let counterexamples = Some(property).filter(is_breakable);
-        counterexamples.ok_or(Text::new("is not a safety or liveness property", "不是安全性或活性性质"))
-    });
-    property.map_err(|why| {
-        let known = listed(scenario.properties().filter(is_breakable).map(|property| property.id));
-        InputSlice::of(id)
-            .bad(say!("this {why}", "{}", why.zh), say!("Expected one of: {known}", "可选值：{}", known.zh))
-    })
-}
 
 /// A progress report or final result.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -133,7 +38,7 @@ pub struct FaultInjectionReport {
     pub found_at: Vec<(u8, u64)>,
     /// The lines of a program that no run reached, once the search has ended without a counterexample.
     pub unreached: Vec<(u16, String)>,
-    pub table: Verdicts,
+    pub verdicts: Verdicts,
 }
 
 /// A counterexample.
@@ -191,7 +96,7 @@ impl FaultInjectionReport {
             memory_bytes,
             trying: trying.iter().map(|fault| notation.write(fault)).collect(),
             sentence: progress.sentence(parameters, counterexamples.len()),
-            table: progress.warned_verdicts(parameters, &counterexamples, warnings),
+            verdicts: progress.verdicts(parameters, &counterexamples, warnings),
             counterexamples,
             at: (1 + depth, place),
             found_at: Vec::new(),
