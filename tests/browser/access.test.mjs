@@ -24,7 +24,7 @@ const pages = {
   modelled: "1/2pc?view=modelled",
   comparison: "1/compare/locks",
   trouble: "1/nowhere",
-  embed: "1/2pc-coordinator-dies?embed=1&picture=timeline",
+  embed: "1/2pc-coordinator-dies?embed=1",
 };
 
 for (const [name, link] of Object.entries(pages)) {

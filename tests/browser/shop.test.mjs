@@ -139,7 +139,7 @@ test("at 20,000 requests/s the headline, picture and table agree, and the button
   await says(page, "saturated: 100% utilisation of the product database");
   await page.getByRole("button", { name: "Scale up" }).click();
   await says(page, "the shop keeps up");
-  await address(page, /database=1250&servers=12&order-servers=2&copies=6&order-copies=2$/);
+  await address(page, /database=1250&servers=12&order-servers=2&replicas=6&order-replicas=2$/);
   visit.assertQuiet();
   await visit.close();
 });

@@ -65,6 +65,7 @@ fn every_kind_of_link_survives_what_chats_do_to_it() {
             format!("_{link}_"),
             format!("{link}?spm=a1"),
             format!("{link}{separator}from=timeline&utm_source=chat"),
+            format!("({link}{separator}from=timeline)."),
             format!("https://example.org/?from=timeline#{}", link.replace('&', "&amp;")),
             link.replace('&', "\\&"),
             link.replace('&', "\n&"),

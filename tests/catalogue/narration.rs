@@ -52,3 +52,14 @@ fn a_crash_after_a_send_says_whether_the_message_survives() {
         );
     }
 }
+
+#[test]
+fn only_a_disk_fault_loses_a_record_of_two_phase_commit() {
+    for node in ["c", "p1"] {
+        for time in 1..16 {
+            let link = format!("1/2pc?participants=2&crash={node}@{time}ms");
+            assert!(run(&link).scenes().all(|scene| !scene.narration.en.contains("no record")), "{link}");
+            assert!(run(&link).scenes().all(|scene| !scene.narration.en.contains("loses the prepared")), "{link}");
+        }
+    }
+}

@@ -63,7 +63,9 @@ fn closed_limit(design: &Design) -> f64 {
 
 #[test]
 fn offered_load_equals_admitted_load_while_no_tier_is_saturated() {
-    for query in ["", "on=cache,balancer,copies", "on=index,cache,split,copies,shard,queue&copies=5&order-copies=1"] {
+    for query in
+        ["", "on=cache,balancer,replicas", "on=index,cache,split,replicas,shard,queue&replicas=5&order-replicas=1"]
+    {
         for usage in outcome(&design(query).under(Load::Steady(300))).tiers {
             assert!(usage.offered_total().abs_diff(usage.total()) <= 3, "{query}: {usage:?}");
         }
@@ -107,18 +109,21 @@ fn machine_counts_apply_to_both_services_in_a_link_and_to_one_in_an_edit() {
     };
     assert_eq!(machines(&design("servers=12")), [1, 1]);
     assert_eq!(machines(&design("on=balancer&servers=12")), [12, 1]);
-    let linked = design("on=split,copies,shard&servers=12&copies=4");
+    let linked = design("on=split,replicas,shard&servers=12&replicas=4");
     assert_eq!(machines(&linked), [12, 12, 4, 16, 1, 4]);
-    let edited = linked.with_typed("servers", "20").unwrap().with_typed("order-copies", "1").unwrap();
+    let edited = linked.with_typed("servers", "20").unwrap().with_typed("order-replicas", "1").unwrap();
     assert_eq!(machines(&edited), [20, 12, 4, 4, 1, 4]);
-    assert_eq!(edited.to_string(), "1/shop?on=split,copies,shard&servers=20&order-servers=12&copies=4&order-copies=1");
+    assert_eq!(
+        edited.to_string(),
+        "1/shop?on=split,replicas,shard&servers=20&order-servers=12&replicas=4&order-replicas=1"
+    );
 }
 
 /// The figures of 20,000 requests/s, with load and capacities divided by 20 to keep the runs short.
 #[test]
 fn remedies_scale_out_first_and_scale_up_last() {
     let study = |design: &Design| Study::new(design).finish();
-    let start = design("load=1000&on=index,cache,split,copies,shard&server=100&database=50&index=100");
+    let start = design("load=1000&on=index,cache,split,replicas,shard&server=100&database=50&index=100");
     let scaled_out = study(&start).remedy().unwrap();
     // 900 ÷ 80 → 12 servers, 150 ÷ 80 → 2; n replicas serve 80 reads and replay 25·n writes within 40·n → 6.
     assert_eq!(
@@ -135,7 +140,7 @@ fn remedies_scale_out_first_and_scale_up_last() {
 
 #[test]
 fn requests_time_out_only_above_the_throughput_limit() {
-    for query in ["", "on=index", "on=cache,copies", "on=shard,queue", "on=index,cache,split&database=200"] {
+    for query in ["", "on=index", "on=cache,replicas", "on=shard,queue", "on=index,cache,split&database=200"] {
         let design = design(query);
         let Limit { tier, rate } = limit(&design);
         let under = |percent: u64| outcome(&design.under(Load::Steady((rate * percent / 100) as u32)));
@@ -189,7 +194,7 @@ fn a_cold_cache_never_raises_the_limit() {
 
 #[test]
 fn a_queue_absorbs_the_sale_but_adds_no_throughput() {
-    let five = design("load=sale&on=index,cache,split,copies,shard");
+    let five = design("load=sale&on=index,cache,split,replicas,shard");
     let without = Study::new(&five).finish();
     let with = Study::new(&five.toggled(Technique::Queue)).finish();
     assert!(without.sentence().en.contains("the same stock row"));
@@ -218,7 +223,7 @@ fn a_sliced_study_reports_progress_and_gives_the_same_findings() {
 
 #[test]
 fn every_value_at_the_ends_of_its_range_runs() {
-    let alone = design("load=20&on=index,cache,split,copies,shard,queue&searches=0&own-orders=0&orders=0");
+    let alone = design("load=20&on=index,cache,split,replicas,shard,queue&searches=0&own-orders=0&orders=0");
     for field in &FIELDS {
         for value in [field.least, field.most] {
             let design = alone.with_typed(field.key, &value.to_string()).unwrap();
@@ -276,7 +281,7 @@ mod release {
                 "capacity 2,000",
             ),
             (
-                "load=10000&on=index,cache,split,copies",
+                "load=10000&on=index,cache,split,replicas",
                 TierKind::Database(Data::Orders),
                 1_500.0,
                 Kind::Order,
@@ -296,6 +301,6 @@ mod release {
             assert!(sentence.contains(&names) && sentence.contains(why), "{sentence}");
         }
         assert!(says("load=1000&on=index,cache").contains("the shop keeps up"));
-        assert!(says("load=10000&on=index,cache,split,copies,shard").contains("the shop keeps up"));
+        assert!(says("load=10000&on=index,cache,split,replicas,shard").contains("the shop keeps up"));
     }
 }

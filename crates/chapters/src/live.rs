@@ -379,10 +379,7 @@ pub fn check_task(task: Search, barred: &[&str], link: &str, catalogue: Catalogu
     let detail = match (missed, other_violation(&run, &given).filter(|_| !breaks)) {
         (Some(fault), _) => warning(&run, fault),
         (None, Some(other)) => {
-            let detail = Text {
-                en: detail.en.trim_end_matches('.').to_owned().into(),
-                zh: detail.zh.trim_end_matches('。').to_owned().into(),
-            };
+            let detail = detail.without_full_stop();
             say!("{detail}. The run violates “{other}” instead.", "{detail:#}。被违反的是另一条性质：“{other:#}”。")
         }
         (None, None) => detail,

@@ -272,6 +272,10 @@ pub trait Monitor: Any + Send + Sync {
     fn limit(&self) -> Option<&Text> {
         None
     }
+    /// The line of a program that has made the property false, while it is.
+    fn failed_line(&self) -> Option<u16> {
+        None
+    }
     /// Whether it keeps nothing beyond what it hashes, so that the model checker can reuse an equal copy.
     fn is_fully_hashed(&self) -> bool {
         false

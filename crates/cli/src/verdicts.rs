@@ -46,7 +46,10 @@ impl Printing<'_> {
     ) -> Result<(), Failure> {
         self.write_brief(&report.brief, out)?;
         if let Some(path) = report.brief.path.as_ref().filter(|_| !self.is_verbose) {
-            writeln!(out, "\n{}", path.en.replace(". (", ".\n    (").replacen(": (", ":\n    (", 1))?;
+            writeln!(out, "\n{}", path.heading)?;
+            for step in &path.steps {
+                writeln!(out, "    {step}")?;
+            }
         }
         if self.is_verbose {
             write(&report.verdicts, scenario, catalogue, out)

@@ -78,16 +78,11 @@ fn subject(tree: &Tree, id: &str, node: Node) -> Result<String> {
     node.with_keys(&["name", "question", "picture", "scenarios", "protocol", "comparison"])?;
     let name = node.get("name")?.text()?;
     let question = node.get("question")?.text()?;
-    // `Subject::id` derives the ID from the name in the same way.
-    let derived = node.get("name")?.get("en")?.str()?.trim_end_matches('?').to_ascii_lowercase().replace(' ', "-");
-    if id != derived {
-        return Err(node.error(format!("a subject's ID follows its English name: write `{derived}`")));
-    }
     let scenarios = list(node.items_of("scenarios")?, |id| tree.scenario(id))?;
     let picture = node.get("picture")?.literal()?;
     let [protocol, comparison] = ["protocol", "comparison"].map(|key| option(node.optional(key), Node::literal));
     Ok(format!(
-        "Subject {{ name: {name}, question: {question}, picture: {picture}, scenarios: &[{scenarios}], \
+        "Subject {{ id: {id:?}, name: {name}, question: {question}, picture: {picture}, scenarios: &[{scenarios}], \
          protocol: {}, comparison: {} }}",
         protocol?, comparison?
     ))

@@ -237,7 +237,7 @@ fn constants(exercise: &Exercise, workload: usize) -> Text {
 impl Counterexample {
     /// The line that the failure names, which says what was expected, and where to find it.
     fn cited_line(&self, failure: &Failure, run: &Run) -> Option<Text> {
-        let line = marks::cited_line(&failure.why)?;
+        let line = usize::from(run.verdicts.iter().find(|it| it.property.id == failure.property)?.line?);
         let lines: Vec<&str> = run.scenario.protocol.source()?.text().lines().take(line).map(str::trim).collect();
         let code = match lines[..] {
             // The condition is on the line before.

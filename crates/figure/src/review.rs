@@ -79,7 +79,7 @@ impl List<'_> {
 
         // The author sees only one language, so the other one stays as it is written.
         let proposal = match self.language {
-            _ if text.en == text.zh => faultline_protocol::card::literal(proposal.in_language(self.language)),
+            _ if text.is_untranslated() => faultline_protocol::card::literal(proposal.in_language(self.language)),
             Language::English => Text { en: proposal.en, zh: text.zh.clone() },
             Language::SimplifiedChinese => Text { en: text.en.clone(), zh: proposal.zh },
         };

@@ -18,6 +18,7 @@ pub struct Group {
 
 /// A topic on the front page.
 pub struct Subject {
+    id: &'static str,
     /// Short enough for a button.
     pub name: Text,
     pub question: Text,
@@ -38,19 +39,14 @@ pub const SHOP: &str = "shop";
 const COMPARISON: &str = "compare/";
 
 impl Subject {
-    /// The English name in lower case, with hyphens.
-    fn id(&self) -> String {
-        self.name.en.trim_end_matches('?').to_ascii_lowercase().replace(' ', "-")
-    }
-
     /// Its chapter's folder, if any.
     pub fn chapter(&self) -> Option<String> {
-        Some(self.id()).filter(|id| CHAPTERS.contains(&&**id))
+        CHAPTERS.contains(&self.id).then(|| self.id.to_owned())
     }
 
     /// The ID of its sandbox, if any.
     pub fn sandbox(&self) -> Option<&'static str> {
-        let id = self.id();
+        let id = self.id;
         SANDBOXES.iter().find(|(subject, _)| *subject == id).map(|(_, sandbox)| *sandbox)
     }
 

@@ -245,7 +245,10 @@ impl Cleaned {
         // Each part starts with its separator.
         for part in parts.chunk_by(|_, next| next.value != '&') {
             let text = to_string(&part[1..]);
-            if is_tracking(text.split('=').next().unwrap_or_default()) || WECHAT_TRACKING.contains(&text.as_str()) {
+            // The last part may still have the punctuation or the prose that follows the link.
+            let pair =
+                text.split(|value: char| !value.is_ascii() || CLOSING.contains(value)).next().unwrap_or_default();
+            if is_tracking(text.split('=').next().unwrap_or_default()) || WECHAT_TRACKING.contains(&pair) {
                 self.record_removed(&text);
             } else if part.len() > 1 {
                 let mark = if self.chars.len() == path { '?' } else { '&' };

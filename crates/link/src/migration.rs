@@ -3,13 +3,15 @@
 use crate::packing::{TERMINATOR, unpack};
 
 /// Each old key of a fault or a parameter, and today's. The first row whose new key applies wins.
-const RENAMED: [(&str, &str); 6] = [
+const RENAMED: [(&str, &str); 8] = [
     ("cut", "partition"),
     ("way", "strategy"),
     ("patience", "user-timeout"),
     ("patience", "timeout"),
     ("back-off", "backoff"),
     ("fail-over", "failover"),
+    ("copies", "replicas"),
+    ("order-copies", "order-replicas"),
 ];
 
 /// A link opens without these.

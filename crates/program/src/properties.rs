@@ -57,7 +57,13 @@ pub fn properties(module: &Module) -> Vec<Property> {
     let no_errors = always(NO_ERRORS, "No run-time error occurs", "没有运行时错误")
         .broken("The program stopped with an error", "程序运行出错")
         .source("an uncaught exception or a loop that never waits stops the node");
-    module.properties.iter().zip(MONITORS).map(property).chain([no_errors.watched(|| Box::new(NoErrors))]).collect()
+    module
+        .properties
+        .iter()
+        .zip(MONITORS)
+        .map(property)
+        .chain([no_errors.watched(|| Box::new(NoErrors::default()))])
+        .collect()
 }
 
 fn monitor<const INDEX: usize>() -> Box<dyn Monitor> {
@@ -66,6 +72,7 @@ fn monitor<const INDEX: usize>() -> Box<dyn Monitor> {
         is_settled: false,
         steps_left: limits::RUN_STEPS,
         limit: None,
+        failed_line: None,
         evidence: EvidenceWatch::default(),
     })
 }
@@ -78,6 +85,7 @@ struct Declared {
     is_settled: bool,
     steps_left: u32,
     limit: Option<Arc<Text>>,
+    failed_line: Option<u16>,
     evidence: EvidenceWatch,
 }
 
@@ -97,6 +105,7 @@ impl Monitor for Declared {
         let event =
             Observation { property: self.index, node: acting.me, before, snapshot: &snapshot, is_true: result.is_ok() };
         self.evidence.observe(acting.system(), &event);
+        self.failed_line = result.as_ref().err().map(|failure| failure.line);
 
         let declared_why = || {
             let presentation = acting.presentation()?;
@@ -139,16 +148,26 @@ impl Monitor for Declared {
     fn limit(&self) -> Option<&Text> {
         self.limit.as_deref()
     }
+
+    fn failed_line(&self) -> Option<u16> {
+        self.failed_line
+    }
 }
 
-struct NoErrors;
+#[derive(Clone, Default)]
+struct NoErrors {
+    failed_line: Option<u16>,
+}
 
 impl Monitor for NoErrors {
     fn observe(&mut self, view: &View) -> MonitorOutput {
         let node = view.step.kind.is_event().then(|| ProgramNode::of(view.process(view.step.node))).flatten();
         let node = node.filter(|node| !node.process.is_at_limit());
         match node.and_then(|node| Some((&node.system().names[usize::from(node.me)], node.process.error()?))) {
-            Some((name, error)) => MonitorOutput::Broken(stopped(&view.name_or(view.step.node, literal(name)), error)),
+            Some((name, error)) => {
+                self.failed_line = Some(error.at.line);
+                MonitorOutput::Broken(stopped(&view.name_or(view.step.node, literal(name)), error))
+            }
             None => MonitorOutput::Unchanged,
         }
     }
@@ -156,7 +175,11 @@ impl Monitor for NoErrors {
     fn hash_into(&self, _hasher: &mut Hasher) {}
 
     fn cloned(&self) -> Box<dyn Monitor> {
-        Box::new(NoErrors)
+        Box::new(self.clone())
+    }
+
+    fn failed_line(&self) -> Option<u16> {
+        self.failed_line
     }
 }
 
@@ -178,9 +201,8 @@ pub fn unmodelled(name: &str, error: &Error) -> Text {
 /// An error with its line, and without a full stop.
 pub fn on_line(error: &Error) -> Text {
     let line = error.at.line;
-    let en = error.message.en.trim_end_matches('.');
-    let zh = error.message.zh.trim_end_matches('。');
-    say!("line {line}: {en}", "第 {line} 行：{zh}")
+    let message = error.message.without_full_stop();
+    say!("line {line}: {message}", "第 {line} 行：{}", message.zh)
 }
 
 fn is_failover(module: &Module, action: &str) -> bool {

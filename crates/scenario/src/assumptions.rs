@@ -100,20 +100,20 @@ impl Breach {
         }
     }
 
-    /// As a condition: "if db never restarts".
+    /// As a condition: "if db never restarts". Chinese says "if" once for several, so the caller adds that.
     pub fn condition(self, scenario: &Scenario, topology: &Topology) -> Text {
         let about = |node, en: &str, zh: &str| {
             let node = topology.display_name(node);
-            say!("if {node} {en}", "如果{node:#}{zh}")
+            say!("if {node} {en}", "{node:#}{zh}")
         };
         match self {
-            Breach::TooManyFaults(0) => Text::new("if any fault occurs", "如果发生故障"),
+            Breach::TooManyFaults(0) => Text::new("if any fault occurs", "发生故障"),
             Breach::TooManyFaults(most) => {
                 let faults = counted(most.into(), "fault");
-                say!("with more than {faults}", "如果故障超过 {most} 个")
+                say!("with more than {faults}", "故障超过 {most} 个")
             }
             Breach::NeverRestarts(node) => about(node, "never restarts", "一直不重启"),
-            Breach::NeverHeals => Text::new("if a partition never heals", "如果网络分区一直不恢复"),
+            Breach::NeverHeals => Text::new("if a partition never heals", "网络分区一直不恢复"),
             Breach::NeverResumes(node) => about(node, "has a disk that stays stalled", "的磁盘一直卡顿"),
             Breach::Crashes(node) => about(node, "crashes", "宕机"),
             Breach::Pauses(node) => about(node, "pauses", "停顿"),
@@ -121,20 +121,20 @@ impl Breach {
             Breach::ClockFails(node) => about(node, "has a faulty clock", "的时钟跳变或漂移"),
             Breach::LongPause(most) => {
                 let most = span(most);
-                say!("if a pause exceeds {most}", "如果停顿超过 {most}")
+                say!("if a pause exceeds {most}", "停顿超过 {most}")
             }
             Breach::LongDelay(most) => {
                 let most = span(most);
-                say!("if a delay or partition exceeds {most}", "如果消息延迟或网络分区超过 {most}")
+                say!("if a delay or partition exceeds {most}", "消息延迟或网络分区超过 {most}")
             }
             Breach::LongDowntime(most) => {
                 let most = span(most);
-                say!("if a node is down for more than {most}", "如果节点宕机超过 {most}")
+                say!("if a node is down for more than {most}", "节点宕机超过 {most}")
             }
-            Breach::Excluded(DUPLICATES) => Text::new("if a message is duplicated", "如果消息被重复投递"),
+            Breach::Excluded(DUPLICATES) => Text::new("if a message is duplicated", "消息被重复投递"),
             Breach::Excluded(key) => {
                 let fault = Words::new(scenario.protocol, topology).custom_fault(key, &[]);
-                say!("with “{fault}”", "如果发生“{fault:#}”")
+                say!("with “{fault}”", "发生“{fault:#}”")
             }
         }
     }

@@ -107,7 +107,8 @@ impl RunMonitors {
             {
                 settled.extend(monitored.turns.last());
             }
-            verdicts.push(PropertyVerdict { property: monitored.property, verdict, turns: monitored.turns });
+            let line = monitored.monitor.failed_line();
+            verdicts.push(PropertyVerdict { property: monitored.property, verdict, line, turns: monitored.turns });
         }
         (verdicts, settled)
     }

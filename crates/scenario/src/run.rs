@@ -58,6 +58,8 @@ pub struct Precomputed {
 pub struct PropertyVerdict {
     pub property: &'static Property,
     pub verdict: Verdict,
+    /// For a program: the line that is false or has raised an exception.
+    pub line: Option<u16>,
     /// The events at which the property flips between satisfied and unsatisfied.
     pub turns: Vec<EventIndex>,
 }

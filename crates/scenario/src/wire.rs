@@ -34,7 +34,7 @@ pub struct WireRun {
     clocks: Vec<(Instant, NodeId, Clock)>,
     ending: Ending,
     /// In the order of the checked properties.
-    verdicts: Vec<(Verdict, Vec<EventIndex>)>,
+    verdicts: Vec<(Verdict, Option<u16>, Vec<EventIndex>)>,
     key_events: Vec<KeyEvent>,
     precomputed: Precomputed,
 }
@@ -132,7 +132,11 @@ impl WireRun {
             clocks: trace.clocks.clone(),
             precomputed: Precomputed { measures: run.measures(), charts: run.charts() },
             ending: run.ending,
-            verdicts: run.verdicts.iter().map(|result| (result.verdict.clone(), result.turns.clone())).collect(),
+            verdicts: run
+                .verdicts
+                .iter()
+                .map(|result| (result.verdict.clone(), result.line, result.turns.clone()))
+                .collect(),
             key_events: run.key_events.clone(),
             digest: run.digest,
         }
@@ -167,7 +171,8 @@ impl WireRun {
             locals.push(Local { name, payload, due: wire.due });
         }
         let result = scenario.properties().zip(self.verdicts);
-        let result = result.map(|(property, (verdict, turns))| PropertyVerdict { property, verdict, turns });
+        let result =
+            result.map(|(property, (verdict, line, turns))| PropertyVerdict { property, verdict, line, turns });
         let run = Run {
             topology: scenario.protocol.topology(&scenario.values),
             trace: Trace {

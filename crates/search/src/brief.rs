@@ -16,7 +16,7 @@ pub struct Brief {
     pub omitted: Vec<Text>,
     /// The steps of a violation that no timed run reproduces. They take the place of a counterexample's.
     #[serde(default)]
-    pub path: Option<Text>,
+    pub path: Option<Path>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -26,6 +26,19 @@ pub enum NextStep {
     SearchLonger,
     /// What keeps the search from a better result, and what to change if that is known.
     Change(Text),
+}
+
+/// A violating path of the model checker.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Path {
+    pub heading: Text,
+    pub steps: Vec<Text>,
+}
+
+impl Path {
+    pub fn paragraph(&self) -> Text {
+        self.steps.iter().fold(self.heading.clone(), |all, step| say!("{all} {step}", "{}{}", all.zh, step.zh))
+    }
 }
 
 impl Brief {

@@ -38,6 +38,7 @@ pub struct Found {
     /// The same event, as a link names it.
     position: Position,
     pub why: Text,
+    pub line: Option<u16>,
     pub digest: Digest,
 }
 
@@ -45,8 +46,9 @@ impl Found {
     /// The counterexample in a run whose last faults are `added`, if it violates the property. A liveness property that
     /// is pending at the end counts as violated.
     pub(crate) fn of(run: Run, property: &'static Property, added: Vec<Fault>) -> Option<Found> {
-        let verdict = run.verdicts.iter().find(|result| result.property.id == property.id)?.verdict.clone();
-        let (at, why) = match verdict {
+        let result = run.verdicts.iter().find(|result| result.property.id == property.id)?;
+        let line = result.line;
+        let (at, why) = match result.verdict.clone() {
             Verdict::Violated { at, why } => (at, why),
             Verdict::NotYet { why } => (run.len().saturating_sub(1), why),
             _ => return None,
@@ -57,7 +59,18 @@ impl Found {
         let begins = triggered.min().map(|step| run.trace.steps[*step as usize].at);
 
         let position = Position::of(&run.trace, at);
-        Some(Found { property, added, begins, at, instant, position, why, digest: run.digest, scenario: run.scenario })
+        Some(Found {
+            property,
+            added,
+            begins,
+            at,
+            instant,
+            position,
+            why,
+            line,
+            digest: run.digest,
+            scenario: run.scenario,
+        })
     }
 
     /// Whether it is an untimed interleaving.

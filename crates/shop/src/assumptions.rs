@@ -102,9 +102,9 @@ pub static FIELDS: [Field; 17] = [
         "Number of order servers",
         "订单服务的服务器数",
     ),
-    field("copies", REPLICAS, |all| &mut all.copies, "Number of read replicas", "从库数"),
+    field("replicas", REPLICAS, |all| &mut all.copies, "Number of read replicas", "从库数"),
     overriding(
-        "order-copies",
+        "order-replicas",
         REPLICAS,
         |all| (&mut all.order_copies, all.copies),
         "Read replicas per order primary",
@@ -145,7 +145,7 @@ impl Field {
 
     /// Whether it is a tier's machine count.
     pub fn counts_machines(&self) -> bool {
-        matches!(self.key, "servers" | "order-servers" | "copies" | "order-copies" | "shards")
+        matches!(self.key, "servers" | "order-servers" | "replicas" | "order-replicas" | "shards")
     }
 }
 

@@ -131,7 +131,8 @@ impl Design {
             "load" => self.load = Load::Steady(value.number(1, Load::MOST.into())? as u32),
             "on" => {
                 for named in value.split_all(',').filter(|named| !named.text().is_empty()) {
-                    let known = Technique::ALL.into_iter().find(|technique| technique.key() == named.text());
+                    let key = migration::key(named.text(), Technique::ALL.map(Technique::key).into_iter());
+                    let known = Technique::ALL.into_iter().find(|technique| Some(technique.key()) == key);
                     let technique = known.ok_or_else(|| unknown(named, &Technique::ALL.map(Technique::key)))?;
                     self.techniques.extend((!self.has(technique)).then_some(technique));
                 }

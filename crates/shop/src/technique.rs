@@ -127,7 +127,7 @@ static ABOUT: [About; 7] = [
         ),
     },
     About {
-        key: "copies",
+        key: "replicas",
         name: Text::new("Read replicas", "读写分离"),
         known_as: Text::new("replication", "主从复制"),
         does: Text::new("The primary takes writes, and replicas serve reads", "主库负责写，从库负责读"),

@@ -6,7 +6,7 @@ use crate::examples::{EXAMPLES, Example};
 use crate::options::Options;
 use faultline_link::packing::{pack, unescaped, unpack};
 use faultline_link::{Address, Route};
-use faultline_text::{Language, Text};
+use faultline_text::{Language, Text, say};
 use std::fmt;
 
 /// These change only how the page looks. An embed may add those of a run too.
@@ -39,7 +39,7 @@ impl Link {
             (Some(code), _) => {
                 Link::new(unpack(code.text(), SOURCE_BYTES_MAX).ok_or_else(corrupted)?, Options::default())
             }
-            (None, Some(id)) => Example::named(id.text()).ok_or_else(corrupted)?.link(language),
+            (None, Some(id)) => Example::named(id.text()).ok_or_else(|| unknown_example(id.text()))?.link(language),
             (None, None) if options.next().is_none() => EXAMPLES[0].link(language),
             (None, None) => return Err(corrupted()),
         };
@@ -56,6 +56,11 @@ impl fmt::Display for Link {
         let separator = if options.is_empty() { "" } else { "&" };
         write!(out, "{}?{options}{separator}code={}", Route::Sql, pack(&self.source))
     }
+}
+
+fn unknown_example(id: &str) -> Error {
+    let known = Vec::from_iter(EXAMPLES.iter().map(|example| example.id)).join(", ");
+    Error::new(say!("There is no example “{id}”. Expected one of: {known}.", "没有名为“{id}”的示例。可选值：{known}。"))
 }
 
 fn corrupted() -> Error {

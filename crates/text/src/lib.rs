@@ -80,6 +80,19 @@ impl Text {
         Text { en: en.into(), zh: zh.into() }
     }
 
+    /// A sentence as a clause of a longer one.
+    #[must_use]
+    pub fn without_full_stop(&self) -> Text {
+        let en = self.en.trim_end_matches('.').to_owned();
+        let zh = self.zh.trim_end_matches('。').to_owned();
+        Text { en: en.into(), zh: zh.into() }
+    }
+
+    /// Whether it is the same in both languages, as an identifier or a user's text is.
+    pub fn is_untranslated(&self) -> bool {
+        self.en == self.zh
+    }
+
     /// The text in one language.
     pub fn in_language(&self, language: Language) -> &str {
         match language {

@@ -12,7 +12,7 @@ use crate::{Conclusion, Failure, open_searchable, sql, steps};
 use faultline_lang::limits::SOURCE_BYTES;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::Link;
-use faultline_scenario::program::{Error, InputError, code_of, link_of_code, marks};
+use faultline_scenario::program::{Error, InputError, code_of, link_of_code};
 use faultline_search::Verdicts;
 use faultline_search::brief::Brief;
 use faultline_search::verdicts::Row;
@@ -244,7 +244,7 @@ impl Compiled {
 
     /// The line that is false or has raised, or else the property's definition.
     fn line_of(&self, row: &Row) -> Option<usize> {
-        let failed = row.counterexample.as_ref().and_then(|found| marks::cited_line(&found.why));
+        let failed = row.counterexample.as_ref().and_then(|found| found.line).map(usize::from);
         let defines = |line: &str| {
             line.strip_prefix("def ")
                 .and_then(|rest| rest.split_once('('))

@@ -210,7 +210,7 @@ fn code_block(text: &str) -> impl Iterator<Item = String> {
 fn markdown_table(rows: &[&Row]) -> Option<String> {
     let row = |Row { verdict, title, detail, counterexample, .. }: &&Row| {
         let found = counterexample.as_ref().map(|found| {
-            let why = escaped(found.why.en.trim_end_matches('.'));
+            let why = escaped(&found.why.without_full_stop().en);
             format!("; {why}. {}", markdown_link("Counterexample", &found.link))
         });
         let [title, detail] = [title, detail].map(|text| escaped(&text.en));

@@ -253,6 +253,7 @@ fn row(design: &Design, answer: &Answer, finding: &Finding) -> Row {
         at: run.key_step as u32,
         instant: faultline_sim::time::Instant::START,
         why: explanation(finding),
+        line: None,
     };
     Row {
         property: id.clone(),

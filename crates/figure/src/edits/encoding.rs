@@ -182,7 +182,7 @@ fn fields(edit: &Annotation) -> Option<Vec<String>> {
     fields.extend(names.iter().map(|name| cleaned(name)));
     if let Some(text) = text {
         fields.push(cleaned(&text.en));
-        if text.zh != text.en {
+        if !text.is_untranslated() {
             fields.push(cleaned(&text.zh));
         }
     }

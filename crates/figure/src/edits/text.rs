@@ -61,7 +61,7 @@ fn translations(key: &str, text: &Text, language: Language) -> String {
     let [en, zh] =
         [("en", &text.en), ("zh", &text.zh)].map(|(code, words)| format!("{key}.{code} = {}\n", quoted(words)));
     match language {
-        _ if text.en != text.zh => en + &zh,
+        _ if !text.is_untranslated() => en + &zh,
         Language::English => en,
         Language::SimplifiedChinese => zh,
     }

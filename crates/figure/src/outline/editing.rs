@@ -373,6 +373,7 @@ fn fold_after(above: Option<&Row>, below: &Row, columns: usize) -> Row {
         colour: None,
         is_culprit: false,
         is_operation: false,
+        is_verb: false,
         lifelines: above.map_or_else(|| vec![Lifeline::IDLE; columns], |row| row.lifelines.clone()),
         effects: Vec::new(),
         fold: None,

@@ -93,6 +93,11 @@ impl Source<'_> {
         self.is_recovery(event) || matches!(fault, Some(Fault::CustomFault { key, .. }) if *key != STALL)
     }
 
+    pub(super) fn is_crash_or_restart(self, event: EventIndex) -> bool {
+        let StepKind::Inject(index) = self.kind(event) else { return false };
+        matches!(self.run.scenario.faults.get(usize::from(index)), Some(Fault::Crash { .. } | Fault::Restart { .. }))
+    }
+
     /// When a database resumes a request's statement, if it preempts that on arrival.
     pub(crate) fn preempted_until(self, request: MessageIndex) -> Option<Instant> {
         let name = self.message(request).name;

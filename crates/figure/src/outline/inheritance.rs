@@ -4,8 +4,9 @@
 //! | --- | --- |
 //! | The picture, the columns, the hidden tags and the measures | always |
 //! | A kept, hidden or folded row | if its event has a [twin](super::matching) |
-//! | A label or a fold's text | if both runs are the same up to its row, and it does not mention a changed setting |
-//! | A note | the same, if the edit changes no setting and no verdict, and removes no fault |
+//! | A label | if both runs are the same up to its row, and the edit changes no quantity, which a label may quote |
+//! | A detail or a fold's text | the same, if the edit changes no setting |
+//! | A note | the same, if the edit also changes no verdict, and removes no fault |
 //! | The reason and the red row | only if the edit changes nothing that the figure shows |
 //!
 //! The [`differences`](super::differences) then get rows of their own.
@@ -15,7 +16,7 @@ use super::matching::Matching;
 use super::order::Item;
 use super::{Outline, Row, Source};
 use crate::ShownRun;
-use crate::difference::{Edit, Setting};
+use crate::difference::Edit;
 use crate::measures::LOAD_EVENTS_MIN;
 use crate::mentions::are_known;
 use faultline_protocol::Value;
@@ -24,11 +25,6 @@ use faultline_scenario::words::finest_time;
 use faultline_sim::time::{Instant, Span};
 use faultline_sim::trace::{EventIndex, NodeId};
 use faultline_text::Text;
-
-/// Shorter words are ignored, and longer ones are compared by their beginning.
-const STEM_BYTES: (usize, usize) = (4, 5);
-const FUNCTION_WORDS: &str = "that this with from have been does their them they then than there which what when while will would \
-    into only each every also after before other because";
 
 pub(super) struct Inheritance<'a> {
     origin: Source<'a>,
@@ -95,9 +91,10 @@ impl<'a> Inheritance<'a> {
         let mut omitted: Vec<Item> = written.omitted.iter().filter_map(|item| self.item(*item)).collect();
         omitted.retain(|item| self.heir.is_omissible(*item));
 
-        let is_true =
-            |item, text: &Text| if is_invisible { self.keeps_times(text) } else { self.is_still_true(item, text) };
-        let keeps_notes = self.edit.settings.is_empty() && self.edit.removed.is_empty() && self.keeps_verdicts();
+        let is_true = |item, text: &Text| if is_invisible { self.keeps_times(text) } else { self.is_unchanged(item) };
+        let keeps_quantities = self.edit.settings.iter().all(|setting| matches!(setting.old, Value::Choice(_)));
+        let keeps_settings = self.edit.settings.is_empty();
+        let keeps_notes = keeps_settings && self.edit.removed.is_empty() && self.keeps_verdicts();
         let keeps_conclusion = is_invisible && self.has_same_results();
         let heading = written.heading.clone().filter(|text| keeps_conclusion && self.keeps_times(text));
         let reason = written.reason.clone().filter(|text| keeps_conclusion && self.keeps_times(text));
@@ -111,10 +108,11 @@ impl<'a> Inheritance<'a> {
             omitted,
             culprit: if is_invisible { written.culprit.and_then(|item| self.item(item)) } else { None },
             notes: self.texts(&written.notes, &|item, text| keeps_notes && is_true(item, text)),
-            folds: self.texts(&written.folds, &|item, text| is_true(item, text) && self.folds_as_many(item)),
+            folds: self
+                .texts(&written.folds, &|item, text| keeps_settings && is_true(item, text) && self.folds_as_many(item)),
             plain_folds: self.outline.items_below_folds().filter_map(|item| self.item(item)).collect(),
-            labels: self.texts(&written.labels, &is_true),
-            details: self.texts(&written.details, &is_true),
+            labels: self.texts(&written.labels, &|item, text| keeps_quantities && is_true(item, text)),
+            details: self.texts(&written.details, &|item, text| keeps_settings && is_true(item, text)),
             heading,
             reason,
             columns: self.order(&groups),
@@ -192,10 +190,8 @@ impl<'a> Inheritance<'a> {
         are_known(text, &self.heir.run.topology)
     }
 
-    fn is_still_true(&self, item: Item, text: &Text) -> bool {
-        self.origin.event_of(item) < self.common
-            && self.alike_twin(item).is_some()
-            && !self.edit.settings.iter().any(|setting| mentions(&self.origin.expand(text), setting))
+    fn is_unchanged(&self, item: Item) -> bool {
+        self.origin.event_of(item) < self.common && self.alike_twin(item).is_some()
     }
 
     /// Another seed moves every event a little, which a round figure does not show.
@@ -251,24 +247,4 @@ impl<'a> Inheritance<'a> {
         ids.retain(|id| run.failed().is_none_or(|failed| failed.property.id != id));
         ids
     }
-}
-
-/// Whether an author's text may be about a setting: it shares a word with its name or its values, or has a number that may follow from it.
-fn mentions(text: &Text, setting: &Setting) -> bool {
-    let is_quantity = !matches!(setting.old, Value::Choice(_));
-    let own = stems(&text.en);
-    let mut words = setting.words().into_iter().flat_map(|words| stems(&words.en));
-    (is_quantity && text.en.contains(|letter: char| letter.is_ascii_digit())) || words.any(|stem| own.contains(&stem))
-}
-
-/// The beginnings of an English text's content words.
-fn stems(text: &str) -> Vec<String> {
-    let text = text.to_ascii_lowercase();
-    let mut stems = Vec::new();
-    for word in text.split(|letter: char| !letter.is_ascii_alphabetic()) {
-        if word.len() >= STEM_BYTES.0 && FUNCTION_WORDS.split(' ').all(|other| other != word) {
-            stems.push(word.trim_end_matches('s').chars().take(STEM_BYTES.1).collect());
-        }
-    }
-    stems
 }

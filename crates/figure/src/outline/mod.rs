@@ -160,6 +160,8 @@ pub struct Row {
     pub is_culprit: bool,
     /// Whether it is a recovery or an operation, which is injected like a fault but need not do harm.
     pub is_operation: bool,
+    /// Whether its label is a verb that continues its subject, as "Crashed" does.
+    pub is_verb: bool,
     /// The state of each column after it.
     pub lifelines: Vec<Lifeline>,
     pub effects: Vec<Effect>,

@@ -58,7 +58,7 @@ impl Source<'_> {
 /// A program's variable becomes a proper name, so that "Old has changed" reads as a sentence.
 pub(crate) fn name_in_steps(run: &ShownRun, node: NodeId) -> Text {
     let name = run.topology.display_name(node);
-    if run.scenario.own_source().is_none() || name.en != name.zh || is_renamed(run, node) {
+    if run.scenario.own_source().is_none() || !name.is_untranslated() || is_renamed(run, node) {
         return name;
     }
 

@@ -142,6 +142,7 @@ impl Writer<'_> {
 
         let is_culprit = self.culprit == Some(position);
         let is_operation = part.items.iter().all(|item| matches!(item, Item::Local(own) if source.is_operation(*own)));
+        let is_verb = matches!(part.items[0], Item::Local(own) if source.is_crash_or_restart(own));
         let at = self.time_of(part);
         let messages = part.messages().len() as u32;
         let fold = (messages > 2).then(|| Fold { events: part.start().event..part.end() + 1, messages });
@@ -149,7 +150,16 @@ impl Writer<'_> {
         let state = self.state_after(position, part, after);
         let row = self.row(kind, event, label, subject, state);
         let items = part.items.clone();
-        self.rows.push(Row { is_culprit, is_operation, at, begins: source.start_of(part), fold, items, ..row });
+        self.rows.push(Row {
+            is_culprit,
+            is_operation,
+            is_verb,
+            at,
+            begins: source.start_of(part),
+            fold,
+            items,
+            ..row
+        });
     }
 
     fn state_after(&mut self, position: usize, part: &Part, after: &Gap) -> (Vec<Lifeline>, Vec<Effect>) {
@@ -353,6 +363,7 @@ impl Writer<'_> {
             colour: None,
             is_culprit: false,
             is_operation: false,
+            is_verb: false,
             lifelines,
             effects,
             fold: None,

@@ -70,7 +70,7 @@ impl<'a> Comparison<'a> {
         let step = causes.find_map(|cause| {
             let twin = self.counterpart(cause)?;
             // Narration says best whether two events have the same outcome.
-            let differs = self.fixed.scene(twin).narration.en != self.unfixed.scene(cause).narration.en;
+            let differs = self.fixed.scene(twin).narration != self.unfixed.scene(cause).narration;
             // Disk writes look alike, so the event that caused this one tells more.
             (differs || !matches!(self.kind(twin), StepKind::Durable(_))).then_some((cause, twin, differs))
         });

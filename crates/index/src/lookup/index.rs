@@ -79,7 +79,7 @@ impl Index {
         let position = self.passages.len();
         let mut sequence = Vec::new();
         self.append(&passage.text.en, position, &mut sequence);
-        if passage.text.zh != passage.text.en {
+        if !passage.text.is_untranslated() {
             sequence.push(UNKNOWN);
             self.append(&passage.text.zh, position, &mut sequence);
         }

@@ -53,8 +53,8 @@ fn labels_neither_overlap_nor_overflow() {
     for link in [
         "1/shop?load=1000",
         "1/shop?load=1000&on=index",
-        "1/shop?load=1500&on=balancer,copies,shard&server=10&database=10",
-        "1/shop?load=sale&on=index,cache,split,copies,shard,queue",
+        "1/shop?load=1500&on=balancer,replicas,shard&server=10&database=10",
+        "1/shop?load=sale&on=index,cache,split,replicas,shard,queue",
     ] {
         let findings = findings(link);
         for language in [Language::English, Language::SimplifiedChinese] {

@@ -43,11 +43,6 @@ pub fn of_scene(scene: &Scene, topology: &Topology, language: Language) -> Strin
     all
 }
 
-/// The line that a violation's reason names, as in “line 7 is false: …” and “b stops on line 8: …”.
-pub fn cited_line(why: &Text) -> Option<usize> {
-    why.en.split(':').next()?.split_once("line ")?.1.split(' ').next()?.parse().ok()
-}
-
 /// Compile errors, with their messages.
 pub fn of_errors(errors: &[Error], language: Language) -> String {
     errors.iter().map(|error| row("error", error.at, error.message.in_language(language))).collect()
@@ -55,16 +50,6 @@ pub fn of_errors(errors: &[Error], language: Language) -> String {
 
 #[cfg(test)]
 mod tests {
-    use faultline_text::Text;
-
-    #[test]
-    fn a_line_is_cited_by_the_reason_and_not_by_its_values() {
-        let cited = |why| super::cited_line(&Text::same(why));
-        assert_eq!(
-            [cited("line 7 is false: a = line 3"), cited("b stops on line 8: KeyError"), cited("a raised: line 3")],
-            [Some(7), Some(8), None]
-        );
-    }
 
     #[test]
     fn a_label_cannot_add_a_mark() {

@@ -123,8 +123,8 @@ pub(crate) struct Conclusion {
     pub is_reached: bool,
     /// Why it may be violated although there is no counterexample.
     pub doubt: Option<Text>,
-    /// The violating path that no timed run reproduces, in words.
-    pub path: Option<Text>,
+    /// The violating path that no timed run reproduces, as numbered steps.
+    pub path: Option<Vec<Text>>,
     failed_replays: u8,
 }
 

@@ -11,7 +11,7 @@ use faultline_text::{Text, say};
 const STEPS_MAX: usize = 60;
 
 /// Its numbered steps. A fault that interrupts a handler or affects a message has no step of its own, and comes first.
-pub(super) fn described(script: &Script, space: &Space) -> Text {
+pub(super) fn described(script: &Script, space: &Space) -> Vec<Text> {
     let words = Words::new(space.scenario.protocol, &space.topology);
     let mut steps = Vec::new();
     for (index, fault) in script.faults.iter().enumerate() {
@@ -29,16 +29,16 @@ pub(super) fn described(script: &Script, space: &Space) -> Text {
     }
 
     let omitted = STEPS_MAX / 2..steps.len().saturating_sub(STEPS_MAX / 2);
-    let mut all = Text::NONE;
+    let mut numbered = Vec::new();
     for (index, step) in steps.iter().enumerate() {
         let number = index + 1;
         if !omitted.contains(&index) {
-            all = say!("{all} ({number}) {step}.", "{}（{number}）{}。", all.zh, step.zh);
+            numbered.push(say!("({number}) {step}.", "（{number}）{}。", step.zh));
         } else if index == omitted.start {
-            all = say!("{all} …", "{}……", all.zh);
+            numbered.push(Text::new("…", "……"));
         }
     }
-    all
+    numbered
 }
 
 fn happening(event: Scheduled, words: &Words, space: &Space) -> Text {

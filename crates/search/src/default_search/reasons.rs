@@ -44,8 +44,7 @@ impl Excluded {
     /// All that it needs, as in "with 2 faults and if db never restarts".
     pub fn condition(&self, setup: &Setup) -> Text {
         let conditions: Vec<Text> = self.breaches.iter().map(|breach| self.need(setup, *breach)).collect();
-        // Chinese says "if" only once.
-        let zh = conditions.iter().map(|it| it.zh.trim_start_matches("如果").trim_start()).collect::<Vec<_>>();
+        let zh = conditions.iter().map(|it| it.zh.trim_start()).collect::<Vec<_>>();
         let zh = zh.join("，并且");
         let en = Text::list(conditions);
         say!("{en}", "如果{zh}")
@@ -62,20 +61,20 @@ impl Excluded {
         // A late task counts as a pause, but its run shows none.
         if let (Breach::Pauses(_), Some(late)) = (breach, latest_task) {
             let late = Words::new(setup.scenario.protocol, &setup.topology).fault(late);
-            return say!("if {late}", "如果{late:#}");
+            return say!("if {late}", "{late:#}");
         }
 
         match (breach, longest) {
             (Breach::TooManyFaults(_), _) => amount(setup, faults),
             (Breach::LongPause(_) | Breach::LongDelay(_), Some((length, noun))) => {
                 let length = span(length);
-                say!("if a {noun} lasts {length}", "如果{noun:#}长达 {length}")
+                say!("if a {noun} lasts {length}", "{noun:#}长达 {length}")
             }
             (Breach::LongDowntime(_), _) => {
                 let length = span(longest_downtime(&self.found));
                 say!(
                     "if a node stays down too long (for example {length}; less may be enough)",
-                    "如果节点宕机过久（例如 {length}，更短也可能触发）"
+                    "节点宕机过久（例如 {length}，更短也可能触发）"
                 )
             }
             _ => breach.condition(&setup.scenario, &setup.topology),
@@ -108,12 +107,12 @@ fn amount(setup: &Setup, added: &[Fault]) -> Text {
             let usual = USUAL_LATENESS.short();
             say!(
                 "with {faults} (a background task that starts over {usual} late)",
-                "如果发生 1 个故障（后台任务推迟 {usual} 以上才启动）"
+                "发生 1 个故障（后台任务推迟 {usual} 以上才启动）"
             )
         }
-        _ if actions <= space.free_actions => say!("with {faults}", "如果发生 {count} 个故障"),
-        0 => say!("with {actions_en}", "如果发生 {actions} 个动作"),
-        _ => say!("with {faults} and {actions_en}", "如果发生 {count} 个故障和 {actions} 个动作"),
+        _ if actions <= space.free_actions => say!("with {faults}", "发生 {count} 个故障"),
+        0 => say!("with {actions_en}", "发生 {actions} 个动作"),
+        _ => say!("with {faults} and {actions_en}", "发生 {count} 个故障和 {actions} 个动作"),
     }
 }
 

@@ -6,6 +6,7 @@ use super::findings::Finding;
 use super::reasons::Excluded;
 use super::report::Status;
 use super::search::Search;
+use crate::brief::Path;
 use crate::checker::{End, Proof};
 use crate::fault_injection::{Counterexample, Found};
 use crate::fault_space::is_preemption;
@@ -97,12 +98,13 @@ impl Search {
     }
 
     /// The first violating path of the model checker that no timed run reproduces.
-    pub(super) fn unreproduced_path(&self) -> Option<Text> {
+    pub(super) fn unreproduced_path(&self) -> Option<Path> {
         let conclusions = self.checker.as_ref()?.results().iter().zip(&self.findings.0);
         for ((conclusion, finding), property) in conclusions.zip(&self.setup.properties) {
             if let (Some(path), None) = (&conclusion.path, &finding.counterexample) {
                 let title = &property.title;
-                return Some(say!("The path that violates “{title}”:{path}", "违反“{title:#}”的路径：{}", path.zh));
+                let heading = say!("The path that violates “{title}”:", "违反“{title:#}”的路径：");
+                return Some(Path { heading, steps: path.clone() });
             }
         }
         None
@@ -244,6 +246,7 @@ impl Search {
         });
         let gaps = [checker.gap(), self.checker_limit()].into_iter().flatten().filter(|_| !self.is_verified());
         self.unreproduced_path()
+            .map(|path| path.paragraph())
             .into_iter()
             .chain(scope)
             .chain(self.gaps_tried())

@@ -55,6 +55,8 @@ pub struct Counterexample {
     pub at: EventIndex,
     pub instant: Instant,
     pub why: Text,
+    /// For a program: the line that is false or has raised an exception.
+    pub line: Option<u16>,
 }
 
 impl FaultInjectionReport {
@@ -119,6 +121,7 @@ impl Counterexample {
             at: found.at,
             instant: found.instant,
             why: found.why.clone(),
+            line: found.line,
         }
     }
 }

@@ -44,8 +44,12 @@ pub(super) fn named_level(remarks: &[Remark]) -> Option<(u32, Isolation)> {
     for remark in remarks.iter().filter(|it| it.kind == Kind::Prose) {
         let text = remark.text.to_uppercase().replace(['-', '_'], " ");
         let words = Vec::from_iter(remark.text.split(|letter: char| !letter.is_ascii_alphanumeric()));
+        // "Is this serializable?" asks about the schedule. The strictest level would hide the anomaly that it is about.
+        let is_about_level = ["ISOLATION", "LEVEL", "级别"].iter().any(|word| text.contains(word));
         for (level, initials) in LEVELS {
-            if text.contains(level.name()) || text.contains(&*level_title(level).zh) || words.contains(&initials) {
+            let is_named =
+                text.contains(level.name()) || text.contains(&*level_title(level).zh) || words.contains(&initials);
+            if is_named && (level != Isolation::Serializable || is_about_level) {
                 found.push((remark.line, level));
             }
         }

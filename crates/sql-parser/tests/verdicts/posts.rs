@@ -247,6 +247,7 @@ fn a_post_is_checked_at_the_only_level_that_it_names() {
         ("隔离级别是读已提交。", Isolation::ReadCommitted),
         ("线上死锁（MySQL 5.7，RC）", Isolation::ReadCommitted),
         ("We moved from RC to REPEATABLE READ, and back.", Isolation::RepeatableRead),
+        ("Is this serializable?", Isolation::RepeatableRead),
     ] {
         let text = filled(&format!("{prose}\n{{0}}\nT1> BEGIN; {{1}};\nT2> BEGIN; {{2}};"), 2);
         let answer = read(&text);

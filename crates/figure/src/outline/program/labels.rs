@@ -144,7 +144,7 @@ impl<'a> Source<'a> {
     /// The same for a label. A copy of a catalogue program keeps its author's words.
     pub fn call_label(self, request: MessageIndex) -> Text {
         let short = &self.worded_label(request).short;
-        if short.en == short.zh { literal(self.call_noun(request)) } else { short.clone() }
+        if short.is_untranslated() { literal(self.call_noun(request)) } else { short.clone() }
     }
 }
 

@@ -45,7 +45,7 @@ fn list(
     let room = right - MARGIN_PX;
     let is_down = scene.nodes.get(node.index()).is_some_and(|own| own.status == Status::Down);
     let node = canvas.name(*node);
-    let name = if name.en == node.en { Text::NONE } else { say!(" · {name}", " · {}", name.zh) };
+    let name = if *name == node { Text::NONE } else { say!(" · {name}", " · {}", name.zh) };
     let node = if is_down { say!("{node} (down)", "{}（已宕机）", node.zh) } else { node };
     let count = match items.len() {
         0 => Text::new(": none", "：无"),

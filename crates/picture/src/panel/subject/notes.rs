@@ -52,9 +52,8 @@ fn words(outline: &Outline, row: &Row) -> Option<Text> {
     }
 }
 
-/// A label of one word, such as "Crashed" or "Leaves", is its subject's verb.
-fn fault_sentence(Row { subject, label, .. }: &Row) -> Text {
-    let is_verb = *subject != Text::NONE && !label.en.contains(' ') && label.en.ends_with(['d', 's']);
+fn fault_sentence(Row { subject, label, is_verb, .. }: &Row) -> Text {
+    let is_verb = *is_verb && *subject != Text::NONE;
     let verb = label.en.to_ascii_lowercase();
     let clause = if is_verb { say!("{subject} {verb}", "{subject:#}{label:#}") } else { titled(subject, label) };
     say!("{clause}.", "{clause:#}。")

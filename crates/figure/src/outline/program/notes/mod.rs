@@ -100,7 +100,7 @@ impl Step<'_> {
         }
 
         let name = self.source.name(self.source.node_of(*event)?);
-        let words = words.en.trim_end_matches('.');
+        let words = words.without_full_stop().en;
         Some(Printed::LogLine(say!("{name} logs “{words}”.", "{name:#}输出日志“{words}”。")))
     }
 

@@ -233,7 +233,9 @@ impl Event<'_> {
         if self.node == COORDINATOR {
             let before = coordinator(self.context.before)?.1;
             let after = coordinator(self.context.after)?.1;
-            let mut decided = before.unacknowledged();
+            let crashed = self.context.ran::<Coordinator>().is_some() && self.context.runs::<Coordinator>().is_none();
+            // A crash keeps unsynced records, and one of them may end a transaction.
+            let mut decided = before.unacknowledged().filter(|_| !crashed);
             if let Some((lost, _)) = decided.find(|(transaction, _)| after.decision(*transaction).is_none()) {
                 return Some(say!(
                     "The coordinator's disk loses the decision on order {lost:#}; after a restart, the coordinator \
@@ -241,7 +243,6 @@ impl Event<'_> {
                     "协调者的磁盘丢失了订单 {lost:#} 的决定记录，重启后将查不到该记录"
                 ));
             }
-            let crashed = self.context.ran::<Coordinator>().is_some() && self.context.runs::<Coordinator>().is_none();
             let (blocked, transaction) = self.in_doubt();
             let transaction = transaction.filter(|_| crashed)?;
             let who = self.context.names(&blocked);
@@ -261,8 +262,10 @@ impl Event<'_> {
         let (before, disk_before) = participant(self.context.before, self.node)?;
         let (after, disk_after) = participant(self.context.after, self.node)?;
         let here = &self.here;
+        let crashed = before.is_some() && after.is_none();
         if let Some(lost) = disk_before
             .prepared()
+            .filter(|_| !crashed)
             .find(|transaction| !disk_after.is_prepared(*transaction) && disk_after.outcome(*transaction).is_none())
         {
             return Some(say!(
