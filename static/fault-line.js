@@ -13,6 +13,7 @@
   const sheet = new CSSStyleSheet();
   sheet.replaceSync(`:host{display:block;position:relative;overflow:hidden;height:var(--run-height,440px);background:Canvas;background:light-dark(#F5F7F8,#0F161B)}
 :host([hidden]){display:none}
+:host([composed]){background:none}
 iframe{position:absolute;inset:0;width:100%;height:100%;border:0;opacity:0}
 button{position:absolute;z-index:1;left:12px;bottom:6px;height:40px;padding:0 24px;font:600 15px system-ui;cursor:pointer;border:0;border-radius:24px;background:CanvasText;color:Canvas}
 span{display:inline-block;width:11px;height:13px;margin-right:10px;background:currentColor;clip-path:polygon(0 0,100% 50%,0 100%)}`);
@@ -47,6 +48,7 @@ span{display:inline-block;width:11px;height:13px;margin-right:10px;background:cu
       }
       this.resize();
       this.picture.hidden = this.reveals();
+      this.sign.hidden = this.isComposed();
       // The whole picture, as large as there is room.
       put(this.querySelector("a"), "position:absolute;inset:0 0 60px;overflow:hidden;");
       put(this.querySelector("img"), "width:100%;height:100%;object-fit:contain;");
@@ -79,9 +81,15 @@ span{display:inline-block;width:11px;height:13px;margin-right:10px;background:cu
       return this.getAttribute("src") ?? this.querySelector("a")?.href ?? "";
     }
 
-    // A sandbox in Live has no poster. Its frame runs by itself while it is in view.
+    // A composed figure is as tall as its content, and has the post's background.
+    isComposed() {
+      const link = this.link ?? this.address().split("#")[1];
+      return /[?&]figure\.(hide=|controls=|edits=3\.)/.test(link) && !/[?&](only=|picture=(?!live))/.test(link);
+    }
+
+    // A sandbox in Live has no poster, nor has a composed figure. Its frame runs by itself while it is in view.
     isSandbox() {
-      return /^[^?]*-sandbox($|\?(?!.*picture=(?!live)))/.test(this.link ?? this.address().split("#")[1]);
+      return this.isComposed() || /^[^?]*-sandbox($|\?(?!.*picture=(?!live)))/.test(this.link ?? this.address().split("#")[1]);
     }
 
     reveals() {
@@ -95,13 +103,18 @@ span{display:inline-block;width:11px;height:13px;margin-right:10px;background:cu
 
     resize() {
       // The height that the frame will report (src/ui/embedding/height.rs).
-      if (this.isSandbox()) this.style.setProperty("--run-height", this.clientWidth < 600 ? "700px" : "640px");
+      this.toggleAttribute("composed", this.isComposed());
+      if (this.isSandbox() && !this.isComposed()) this.style.setProperty("--run-height", this.clientWidth < 600 ? "700px" : "640px");
       const height = parseFloat(this.getAttribute("height"));
       this.style.height = height ? `${height}px` : "";
     }
 
     retheme() {
-      const theme = this.getAttribute("theme");
+      // The colour of the post's text tells what is behind a composed figure, even if the post declares no scheme.
+      const [red, green] = getComputedStyle(this).color.match(/[\d.]+/g);
+      const isDark = /^ok|^color/.test(getComputedStyle(this).color) ? red > 0.5 : +red + 2 * green > 384;
+      const given = this.getAttribute("theme");
+      const theme = this.isComposed() && (given ?? "host") === "host" ? (isDark ? "dark" : "light") : given;
       this.style.colorScheme = theme === "host" ? "" : (theme ?? "light dark");
       const scheme = getComputedStyle(this).colorScheme;
       const host = scheme.includes("dark") && (dark.matches || !scheme.includes("light")) ? "dark" : "light";
@@ -158,7 +171,6 @@ span{display:inline-block;width:11px;height:13px;margin-right:10px;background:cu
       if (this.hasAttribute("readonly")) wants.push("readonly=1");
       // What the link says itself it may not be told twice.
       const fresh = wants.filter((want, at) => !new RegExp(`[?&]${want.split("=")[0]}\\b`).test([link, ...wants.slice(0, at)].join("&")));
-      this.origin = new URL(base, document.baseURI).origin;
       this.waiting = [];
       this.frame = Object.assign(document.createElement("iframe"), {
         src: `${base}#${link}${link.includes("?") ? "&" : "?"}${fresh.join("&")}`,
@@ -190,8 +202,9 @@ span{display:inline-block;width:11px;height:13px;margin-right:10px;background:cu
     show(frame) {
       this.shown = frame;
       const hadFocus = this.byKey && this.matches(":focus-within");
-      this.picture.inert = this.sign.hidden = frame;
-      this.picture.hidden = this.reveals() && !this.lost;
+      this.picture.inert = frame;
+      this.sign.hidden = frame || this.isComposed();
+      this.picture.hidden = (this.reveals() && !this.lost) || (frame && this.isComposed());
       if (!this.frame) return;
       this.frame.inert = !frame;
       this.frame.style.opacity = +frame;
@@ -276,9 +289,10 @@ span{display:inline-block;width:11px;height:13px;margin-right:10px;background:cu
     }
   }
 
-  addEventListener("message", ({ source, origin, data }) => {
+  addEventListener("message", ({ source, data }) => {
     if (data?.faultline !== 1 || !["ready", "step", "beat", "verdict", "edit", "size", "next"].includes(data.event)) return;
-    all.forEach((it) => it.frame?.contentWindow === source && it.origin === origin && it.hear(data));
+    // The frame's window says who is speaking. Its origin is another behind a redirect.
+    all.forEach((it) => it.frame?.contentWindow === source && it.hear(data));
   });
   // A link of the post with the run's name as its target leads the run.
   document.addEventListener("click", (event) => {

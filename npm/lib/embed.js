@@ -112,9 +112,9 @@ export class Embedder {
     const link = linked.output.trim();
     // A program may have a parameter of that name, which takes precedence.
     const isTaken = capture(["link", withDefault(link, "picture", "steps")]).code !== 0;
-    const isSandbox = /^[^?]*-sandbox(\?|$)/.test(link);
+    const isLive = /^[^?]*-sandbox(\?|$)|[?&]figure\.(hide=|controls=|edits=3\.)/.test(link);
     const isSql = link.startsWith("1/sql?");
-    const shown = withDefault(withDefault(link, "picture", isTaken || isSandbox || isSql ? undefined : "steps"), "lang", this.#lang);
+    const shown = withDefault(withDefault(link, "picture", isTaken || isLive || isSql ? undefined : "steps"), "lang", this.#lang);
     const { code, output: picture, errors } = capture(["export", shown, "--as", "svg"]);
     if (code !== 0) return errors;
     const [, width = "", height = ""] = /width="(\d+)" height="(\d+)"/.exec(picture) ?? [];

@@ -89,7 +89,13 @@ pub fn App() -> Html {
         }
     });
 
-    let app = AppContext { state: state.clone(), dispatcher, playhead: (*playhead).clone(), breakpoint: *breakpoint };
+    let app = AppContext {
+        state: state.clone(),
+        dispatcher,
+        playhead: (*playhead).clone(),
+        breakpoint: *breakpoint,
+        dialog: state.shares.then_some(*dialog),
+    };
     use_player(&app);
     use_jobs(&app);
     let host = use_mut_ref(|| None);
@@ -126,8 +132,10 @@ pub fn App() -> Html {
     if state.stage.is_some() {
         return html! { <><Presenting {app} />{ notice }</> };
     }
+    // Only a theme that the host has chosen is sure to be readable on the host's background.
+    let is_clear = state.is_composed_embed() && state.theme != faultline_state::Theme::Auto;
     html! {
-        <div class={classes!("app", state.frame.embedded.then_some("embedded"))}>
+        <div class={classes!("app", state.frame.embedded.then_some("embedded"), is_clear.then_some("clear"))}>
             if !state.frame.embedded { <Deferred content={Content::Static(app.clone(), bar)} /> }
             { page }
             { notice }

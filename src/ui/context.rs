@@ -123,6 +123,8 @@ pub struct AppContext {
     pub dispatcher: Dispatcher,
     pub playhead: Playhead,
     pub breakpoint: Breakpoint,
+    /// The one that is open.
+    pub dialog: Option<Dialog>,
 }
 
 #[derive(Clone, PartialEq, Properties)]

@@ -93,10 +93,12 @@ fn illegible(sprites: &[Sprite], run: &ShownRun, expected: &[&str]) -> Vec<Strin
 fn every_stop_of_every_try_is_legible() {
     let mut problems = BTreeSet::new();
     for mut player in sandboxes() {
+        let composition = player.run.composition().clone();
         let sandbox = player.run.scenario.sandbox().unwrap();
         let screens =
             SIZES.into_iter().flat_map(|size| [(size, Language::English), (size, Language::SimplifiedChinese)]);
-        for (index, script) in sandbox.tries.iter().enumerate() {
+        for (index, script) in composition.tries.iter().enumerate() {
+            let shows: Vec<&str> = script.shows.iter().map(String::as_str).collect();
             let mut stages = Vec::new();
             player.follow(index, &mut |Player { run, now, .. }, stop| {
                 if stages.is_empty() {
@@ -105,8 +107,7 @@ fn every_stop_of_every_try_is_legible() {
 
                 for (stage, (size, language)) in stages.iter_mut().zip(screens.clone()) {
                     let is_result = stop.choice.is_none() && language == Language::English;
-                    let mut found =
-                        illegible(&frame(run, stage, *now), run, if is_result { script.shows } else { &[] });
+                    let mut found = illegible(&frame(run, stage, *now), run, if is_result { &shows } else { &[] });
                     found.extend((stage.zoom() < 1.0).then(|| "shrunk".to_owned()));
                     problems.extend(found.iter().map(|problem| format!("{} {size:?}: {problem}", sandbox.spec.id)));
                 }

@@ -3,6 +3,7 @@
 mod assumptions;
 mod chapters;
 mod comparisons;
+mod composed;
 mod edits;
 mod exports;
 mod faults;
@@ -50,7 +51,7 @@ fn scenario(link: &str) -> Scenario {
     faultline_testkit::scenario(KNOWN, link)
 }
 
-fn run(link: &str) -> ShownRun {
+pub(crate) fn run(link: &str) -> ShownRun {
     ShownRun::of(scenario(link))
 }
 

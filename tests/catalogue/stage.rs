@@ -163,9 +163,10 @@ fn nodes_keep_their_places_across_tries() {
     let mut moved = BTreeSet::new();
     // The ring's servers stand where their points are.
     for mut player in sandboxes().filter(|player| !player.link().contains("ring-sandbox")) {
+        let composition = player.run.composition().clone();
         let sandbox = player.run.scenario.sandbox().unwrap();
         let mut places = BTreeMap::new();
-        for index in 0..sandbox.tries.len() {
+        for index in 0..composition.tries.len() {
             let mut stages = Vec::new();
             player.follow(index, &mut |Player { run, now, .. }, _| {
                 if stages.is_empty() {

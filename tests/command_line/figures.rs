@@ -95,7 +95,8 @@ fn a_block_gives_a_link_whose_text_gives_the_same_link() {
     assert_eq!(code, FINE, "{err}");
 
     let run = run_of(&link);
-    let copied = file("copied.md", text::block(RUN, run.figure_edits().unwrap(), Language::English));
+    let copied =
+        file("copied.md", text::block(RUN, run.figure_edits().unwrap(), &Default::default(), Language::English));
     assert_eq!(streams(&["link", &copied]).1, link);
 
     let wrong = file("wrong.md", format!("Text\n\n```toml faultline\nrun = \"{RUN}\"\nomit = [\"nothing\"]\n```\n"));

@@ -99,6 +99,8 @@ fn cases() -> Vec<Case> {
             &["Try our lock"],
             "",
         ),
+        case("composed", &format!("{program}&figure.controls=scrubber"), Picture::Live, &["Shop", "Bank"], &[], ""),
+        case("composed pair", &composed_pair(), Picture::Live, &["Client 1", "Redis"], &["Fence it"], ""),
     ]
 }
 
@@ -111,6 +113,15 @@ fn edited(link: &str, edits: &[Annotation]) -> String {
     let mut link = read(link);
     link.scenario.figure_edits = encode(&changed(None, &changes)).unwrap();
     link.to_string()
+}
+
+/// From TOML, with a zone, a try and a second run.
+fn composed_pair() -> String {
+    let text = "run = '1/redis-lock-sandbox'\ntitle = 'Fence it'\nbeside = 'fencing=on'\ncontrols = ['reset']\n\
+        zone = [{ name = 'Workers', nodes = ['c1', 'c2'] }]\n[[try]]\nkind = 'work'\nends = '1s'\nstep = [{ do = 'c1:acquire' }]";
+    let path = format!("{}/outlets-{:?}.md", env!("CARGO_TARGET_TMPDIR"), std::thread::current().id());
+    std::fs::write(&path, format!("```toml faultline\n{text}\n```\n")).unwrap();
+    command_line(&["link", &path]).trim().to_owned()
 }
 
 fn program_link() -> String {
@@ -239,6 +250,20 @@ fn every_kind_of_link_shows_the_same_figure_in_every_outlet() {
 }
 
 #[test]
+fn a_file_of_a_changed_run_never_has_the_old_title() {
+    let title = |link: &str| resolved::of(&page(link)).file_title().to_string();
+    let herd = title("1/zookeeper-lock-herd");
+    assert!(!title("1/zookeeper-lock-herd?watch=predecessor").contains(&herd));
+    for (old, change) in [
+        ("1/2pc-all-yes", "seed=7"),
+        ("1/2pc-all-yes", "crash=c@3ms"),
+        ("1/load-balancer-ring-sandbox", "algorithm=modulo"),
+    ] {
+        assert_ne!(title(&format!("{old}?{change}")), title(old));
+    }
+}
+
+#[test]
 fn every_outlet_says_that_a_fault_was_left_out_of_one_side() {
     let address = "1/2pc-all-yes?drop=c:prepare.1:p1&view=compare&compare=tcc";
     let note = unbroken("Fault not injected: Drop “prepare” from Coordinator to Stock.");
@@ -343,7 +368,7 @@ fn assert_files(case: &Case, shown: &Shown, link: &Link) {
         shown.assert_written(&text, &format!("{kind}: {format}"));
         let notice = run.figure_edits().map(|_| EDITED.to_string());
         let caption = run.edited_caption().map(ToString::to_string);
-        for words in [shown.title.clone()].into_iter().chain(notice).chain(caption) {
+        for words in [export.figure().file_title().to_string()].into_iter().chain(notice).chain(caption) {
             assert!(unbroken(&text).contains(&unbroken(&words)), "{kind}: {format} lacks {words}");
         }
     }

@@ -151,7 +151,7 @@ pub(super) fn png(svg: &str, language: Language, address: &str, err: &mut dyn Wr
 
 fn gif(export: &Export, err: &mut dyn Write) -> Result<Vec<u8>, Failure> {
     let gif = faultline_export::animated_gif::GifLayout::of(export).map_err(failure)?;
-    let (width, height, mut pixels) = render(export.language, gif.sprite_sheet(), 1.0, err)?;
+    let (width, height, mut pixels) = render(export.language, gif.sprite_sheet(), 2.0, err)?;
     demultiply(&mut pixels);
 
     let mut cut = gif.cut(width, height, &pixels, &export.address, true).map_err(failure)?;

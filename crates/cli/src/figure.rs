@@ -8,6 +8,8 @@ use faultline_content::document::{Document, Error, Node};
 use faultline_content::figure::{self, Author, Entry, Value, Words};
 use faultline_figure::Resolved;
 use faultline_figure::ShownRun;
+use faultline_figure::composition::change::Change;
+use faultline_figure::composition::{self, Description};
 use faultline_figure::draft::Draft;
 use faultline_figure::edits::Runs;
 use faultline_figure::edits::encoding;
@@ -35,7 +37,7 @@ type Read<T> = Result<T, Error>;
 /// What is wrong with the edits in a run's link, and the sentences that may still use an old name.
 pub(crate) fn warnings(figure: &Resolved, language: Language) -> Vec<String> {
     let run = figure.run();
-    let mut warnings: Vec<String> = run.figure_error().map(Text::to_string).into_iter().collect();
+    let mut warnings: Vec<String> = run.figure_error().map(|why| why.to_string()).into_iter().collect();
     if run.figure_edits().is_some() {
         let draft = figure.draft();
         warnings.extend(draft.unapplied.iter().map(|edit| edit.sentence().to_string()));
@@ -74,10 +76,12 @@ impl Edits {
     /// Those in a program's comments, if it has any.
     pub fn in_program(file: &str, lines_before: usize, source: &str) -> Result<Option<Edits>, Failure> {
         // Quarto's options have the same prefix, but are YAML.
-        let edit = |line: &'_ str| {
+        let mut is_in_table = false;
+        let mut edit = |line: &'_ str| {
             let line = line.strip_prefix(COMMENT)?.trim_start();
-            let key = line.split(['.', '=', ' ']).next().filter(|key| Author::User.keys().contains(key));
-            key.map(|_| line.to_owned())
+            is_in_table |= line.starts_with("[[");
+            let is_known = line.split(['.', '=', ' ']).next().is_some_and(|key| Author::User.keys().contains(&key));
+            (is_in_table || is_known).then(|| line.to_owned())
         };
         let lines: Vec<String> = source.lines().map(|line| edit(line).unwrap_or_default()).collect();
         lines
@@ -109,7 +113,8 @@ impl Edits {
 
         let too_large = |why: Text| failure(edits.last().map_or(self.0.root(), |(_, node)| *node).error(why));
         encoding::encode(&edits.iter().map(|(edit, _)| edit.clone()).collect::<Figure>()).map_err(too_large)?;
-        let changes: Vec<FigureEdit> = edits.iter().map(|(edit, _)| FigureEdit::Set(edit.clone())).collect();
+        let mut changes: Vec<FigureEdit> = edits.iter().map(|(edit, _)| FigureEdit::Set(edit.clone())).collect();
+        changes.push(FigureEdit::Compose(Change::Put(self.description(&run).map_err(failure)?)));
         // They are not bound to this run, because `--search` draws them on its counterexample.
         let encoded = encoding::encode(stored_after(&changes, Runs::alone(&run))).map_err(too_large)?;
         link.scenario.figure_edits = encoded.clone();
@@ -123,6 +128,16 @@ impl Edits {
         };
         let errors: Vec<String> = edits.iter().filter_map(error).collect();
         if errors.is_empty() { Ok(link) } else { Err(Failure::Input(errors.join("\n"))) }
+    }
+
+    /// The keys that compose Live. They are checked by themselves first, so that an error names its line.
+    fn description(&self, run: &ShownRun) -> Read<Description> {
+        let lines = figure::description(self.0.root(), &|key| composition::KEYS.contains(&key))?;
+        let description = Description::parse(lines.iter().map(|(line, _)| line.as_str())).unwrap_or_default();
+        match run.unedited().composition().described(&description, &run.scenario) {
+            Ok(_) => Ok(description),
+            Err(problem) => Err(lines.get(problem.line).map_or(self.0.root(), |(_, node)| *node).error(problem.text)),
+        }
     }
 
     /// Each with its place.
@@ -142,7 +157,7 @@ impl Edits {
 /// An item of `keep`, `omit` or `without` is an edit of its own, so that an error names its line.
 fn add<'a>(Entry { value, place, .. }: Entry<'a>, edits: &mut Vec<(Annotation, Node<'a>)>) -> Read<()> {
     match value {
-        Value::Title(words) => edits.push((Annotation::Title(filled(words, place)?), place)),
+        Value::Title(words) => edits.push((Annotation::Title(text(words)), place)),
         Value::Caption(words) => edits.push((Annotation::Caption(text(words)), place)),
         Value::Rename(id, words) => edits.push((Annotation::Rename(name(id), filled(words, place)?), place)),
         Value::Culprit(row) => edits.push((Annotation::Culprit(name(row)), place)),

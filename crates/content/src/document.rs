@@ -157,6 +157,15 @@ impl<'a> Node<'a> {
         if let Kind::String(text) = &self.value.kind { Some(text) } else { None }
     }
 
+    /// A string or a whole number, as text.
+    pub(crate) fn word(self) -> Option<String> {
+        match &self.value.kind {
+            Kind::String(text) => Some(text.clone()),
+            Kind::Integer(number) => Some(number.to_string()),
+            _ => None,
+        }
+    }
+
     pub fn boolean(self) -> Result<bool> {
         match self.value.kind {
             Kind::Boolean(value) => Ok(value),

@@ -105,6 +105,15 @@ impl Author {
                 "hide-tags",
                 "without",
                 "row",
+                "hide",
+                "grid",
+                "zone",
+                "controls",
+                "try",
+                "beside",
+                "warm-up",
+                "outage",
+                "traffic",
             ],
         }
     }
@@ -141,12 +150,43 @@ pub fn read(table: Node<'_>, author: Author) -> Result<Vec<Entry<'_>>> {
         match key {
             // It says which run the figure is of, and changes nothing in it.
             "run" => {}
+            // These are a description.
+            "hide" | "grid" | "zone" | "controls" | "try" | "beside" | "warm-up" | "outage" | "traffic" => {}
             "names" => entries.extend(renames(place, author)?),
             "row" => entries.extend(rows(place, author)?),
             _ => entries.push(Entry { value: value(key, place, author)?, place }),
         }
     }
     Ok(entries)
+}
+
+/// The chosen keys of a table as the lines of a composed figure's description, each with its place. The crate `figure` has the
+/// format, and reads it.
+pub fn description<'a>(table: Node<'a>, is_chosen: &dyn Fn(&str) -> bool) -> Result<Vec<(String, Node<'a>)>> {
+    let mut lines = Vec::new();
+    for (key, node) in table.entries()?.into_iter().filter(|(key, _)| is_chosen(key)) {
+        describe(0, key, node, &mut lines)?;
+    }
+    Ok(lines)
+}
+
+fn describe<'a>(depth: u8, key: &str, node: Node<'a>, lines: &mut Vec<(String, Node<'a>)>) -> Result<()> {
+    if depth > 9 {
+        return Err(node.error("this value is nested too deeply"));
+    }
+    let on_one_line = |text: &str| text.replace(['\t', '\r', '\n'], " ");
+    let key = on_one_line(key);
+    if let Some(word) = node.word() {
+        lines.push((format!("{depth}{key}\t{}", on_one_line(&word)), node));
+        return Ok(());
+    }
+
+    lines.push((format!("{depth}{key}"), node));
+    let below = match node.items() {
+        Ok(items) => items.into_iter().map(|item| ("", item)).collect(),
+        Err(_) => node.entries().map_err(|_| node.error("expected a string, a list or a table"))?,
+    };
+    below.into_iter().try_for_each(|(key, node)| describe(depth + 1, key, node, lines))
 }
 
 fn value<'a>(key: &str, node: Node<'a>, author: Author) -> Result<Value<'a>> {

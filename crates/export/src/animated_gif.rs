@@ -2,6 +2,7 @@
 //! from it. The sheet has the timeline above all its sentences and states, the steps one by one, or the sprites of Live.
 
 mod live;
+mod schedule;
 
 use super::animated::{SENTENCE_PX, Timeline, write_sentence};
 use super::carrier::is_picture;
@@ -18,12 +19,11 @@ use faultline_scenario::link::Picture;
 use faultline_text::Text;
 use faultline_text::say;
 use gif::{AnyExtension, DisposalMethod, Encoder, Frame, Repeat};
+use schedule::Shown;
 
 /// The frame duration while the playhead moves, in milliseconds.
 const STEP_MS: f64 = 80.0;
-/// The duration of the last frame, in milliseconds.
-const END_MS: f64 = 4_000.0;
-/// About two minutes.
+/// Of a timeline at its own pace, about two minutes. A longer one would be a blur.
 const FRAMES_MAX: usize = 1_500;
 /// The maximum width of a GIF.
 const WIDTH_PX_MAX: f64 = 2_400.0;
@@ -41,6 +41,9 @@ pub struct GifLayout {
     footer: usize,
     background: Colour,
     content: Content,
+    schedule: Vec<Shown>,
+    /// The bitmap's pixels for each of the sheet's, in one direction.
+    scale: usize,
 }
 
 enum Content {
@@ -116,6 +119,7 @@ impl GifLayout {
     fn of_steps(export: &Export) -> Result<GifLayout, Text> {
         let animation = export.animation();
         let (sprite_sheet, height) = animation.sprite_sheet(export.colour_scheme);
+        let starts_ms: Vec<f64> = [0.0].into_iter().chain(animation.patches.iter().map(|patch| patch.at_ms)).collect();
         let width = animation.size().0;
         if width as f64 * height as f64 > PIXELS_MAX || animation.size().1 > usize::from(u16::MAX) {
             return Err(too_long("a GIF", " GIF ", PIXELS_MAX as usize, "pixels of sprites", "像素的图形"));
@@ -127,12 +131,15 @@ impl GifLayout {
             height: height as u32,
             footer: 0,
             background: colour("surface", export.colour_scheme),
+            schedule: schedule::of(&starts_ms, animation.patches.len()),
+            scale: 1,
             content: Content::Steps(Box::new(animation)),
         })
     }
 
     fn of_live(export: &Export) -> Result<GifLayout, Text> {
-        let mut sheet = Live::of(export).sheet()?;
+        let (mut sheet, poster) = Live::moving(export).sheet()?;
+        let starts_ms: Vec<f64> = (0..sheet.frames.len()).map(|frame| frame as f64 * FRAME_MS).collect();
         let (width, height) = sheet.size;
         if width as f64 * height as f64 > PIXELS_MAX {
             return Err(too_long("a GIF", " GIF ", PIXELS_MAX as usize, "pixels of sprites", "像素的图形"));
@@ -144,6 +151,8 @@ impl GifLayout {
             height: height as u32,
             footer: export.footer(sheet.frame_size.0 as f64).height as usize,
             background: colour("surface", export.colour_scheme),
+            schedule: schedule::of(&starts_ms, poster),
+            scale: 1,
             content: Content::Live(sheet),
         })
     }
@@ -195,6 +204,8 @@ impl GifLayout {
             height: height as u32,
             footer: footer.height as usize,
             background: colour("surface", colour_scheme),
+            schedule: schedule::of(&Vec::from_iter(gif_frames.iter().map(|frame| frame.at_ms)), gif_frames.len() - 1),
+            scale: 1,
             content: Content::Timeline(TimelineFrames {
                 ruler: (title_px + layout.column().y) as usize,
                 lanes: (title_px + flow_px) as usize,
@@ -213,11 +224,7 @@ impl GifLayout {
 
     /// The number of frames.
     pub fn frames(&self) -> u32 {
-        match &self.content {
-            Content::Timeline(timeline) => timeline.frames.len() as u32,
-            Content::Live(sheet) => sheet.frames.len() as u32,
-            Content::Steps(animation) => animation.patches.len() as u32 + 1,
-        }
+        self.schedule.len() as u32
     }
 
     fn frame_size(&self) -> (usize, usize) {
@@ -226,22 +233,24 @@ impl GifLayout {
             Content::Live(sheet) => sheet.frame_size,
             Content::Steps(animation) => animation.size(),
         };
-        (width, height + self.footer)
+        (width * self.scale, (height + self.footer) * self.scale)
     }
 
-    /// When a frame begins. `None` after the last.
-    fn start_ms(&self, frame: usize) -> Option<f64> {
-        match &self.content {
-            Content::Timeline(timeline) => timeline.frames.get(frame).map(|frame| frame.at_ms),
-            Content::Live(sheet) => (frame < sheet.frames.len()).then_some(frame as f64 * FRAME_MS),
-            Content::Steps(_) if frame == 0 => Some(0.0),
-            Content::Steps(animation) => animation.patches.get(frame - 1).map(|patch| patch.at_ms),
-        }
-    }
-
-    /// Starts encoding from the sprite sheet's RGBA pixels, with straight alpha. Fails if they don't match its size.
-    pub fn cut(self, width: u32, height: u32, pixels: &[u8], address: &str, repeats: bool) -> Result<GifEncoder, Text> {
-        let fits = (width, height) == (self.width, self.height) && is_picture(width, height, pixels);
+    /// Starts encoding from the sprite sheet's RGBA pixels, with straight alpha. They may have a multiple of its size,
+    /// which the GIF then has too.
+    pub fn cut(
+        mut self,
+        width: u32,
+        height: u32,
+        pixels: &[u8],
+        address: &str,
+        repeats: bool,
+    ) -> Result<GifEncoder, Text> {
+        let scale = width / self.width.max(1);
+        self.scale = scale as usize;
+        let fits = scale > 0
+            && (width, height) == (self.width * scale, self.height * scale)
+            && is_picture(width, height, pixels);
         if !fits {
             return Err(render_error());
         }
@@ -256,7 +265,7 @@ impl GifLayout {
         };
 
         let mut footer = Vec::new();
-        for row in pixels.chunks_exact(4 * width as usize).skip(height as usize - self.footer) {
+        for row in pixels.chunks_exact(4 * width as usize).skip(height as usize - self.footer * self.scale) {
             footer.extend(palette.indices(&row[..4 * self.frame_size().0]));
         }
 
@@ -276,23 +285,24 @@ impl GifLayout {
 
 impl TimelineFrames {
     /// A frame as palette indices: 0 is the background, 1 the foreground.
-    fn compose(&self, picture: &[u8], width: usize, frame: GifFrame) -> Vec<u8> {
+    fn compose(&self, picture: &[u8], (width, scale): (usize, usize), frame: GifFrame) -> Vec<u8> {
         const BACKGROUND: u8 = 0;
         const FOREGROUND: u8 = 1;
-        let mut current = picture[..width * self.lanes].to_vec();
-        if let Some(hidden_from) = frame.hidden_from.filter(|hidden_from| *hidden_from < width) {
-            for Patch { from, to, size } in &self.states[frame.caption.map_or(0, |caption| caption + 1)] {
+        let mut current = picture[..width * self.lanes * scale].to_vec();
+        if let Some(hidden_from) = frame.hidden_from.map(|x| x * scale).filter(|x| x + scale <= width) {
+            for patch in &self.states[frame.caption.map_or(0, |caption| caption + 1)] {
+                let [from, to, size] = [patch.from, patch.to, patch.size].map(|(x, y)| (x * scale, y * scale));
                 for row in 0..size.1 {
                     let source = &picture[(from.1 + row) * width + from.0..][..size.0];
                     current[(to.1 + row) * width + to.0..][..size.0].copy_from_slice(source);
                 }
             }
-            for row in current.chunks_exact_mut(width).skip(self.ruler) {
-                row[hidden_from] = FOREGROUND;
-                row[hidden_from + 1..].fill(BACKGROUND);
+            for row in current.chunks_exact_mut(width).skip(self.ruler * scale) {
+                row[hidden_from..][..scale].fill(FOREGROUND);
+                row[hidden_from + scale..].fill(BACKGROUND);
             }
         }
-        let place = width * self.sentence;
+        let place = width * self.sentence * scale;
         match frame.caption {
             Some(number) => current.extend(&picture[current.len() + number * place..][..place]),
             None => current.resize(current.len() + place, BACKGROUND),
@@ -302,8 +312,10 @@ impl TimelineFrames {
 }
 
 /// The first frame of a sheet, with so many of the patches below it.
-fn compose_steps(animation: &Animation, sheet: &[u8], patches: usize) -> Vec<u8> {
+fn compose_steps(animation: &Animation, sheet: &[u8], scale: usize, patches: usize) -> Vec<u8> {
     let (width, height) = animation.size();
+    // The pixels of one row of the sheet.
+    let width = width * scale * scale;
     let (first, mut rest) = sheet.split_at(width * height);
     let mut current = first.to_vec();
     for patch in &animation.patches[..patches] {
@@ -332,18 +344,17 @@ impl GifEncoder {
     /// Encodes the next frame, and returns whether it was the last.
     pub fn advance(&mut self) -> Result<bool, Text> {
         let layout = &self.gif_layout;
-        let Some(at_ms) = layout.start_ms(self.done) else { return Ok(true) };
-        let until_ms = layout.start_ms(self.done + 1).unwrap_or(at_ms + END_MS);
-        let hundredths = |ms: f64| (ms / 10.0).round();
-        let delay = (hundredths(until_ms) - hundredths(at_ms)) as u16;
+        let Some(&Shown { frame, hundredths: delay }) = layout.schedule.get(self.done) else { return Ok(true) };
 
         let width = layout.frame_size().0;
         let mut current = match &layout.content {
-            Content::Timeline(timeline) => timeline.compose(&self.picture, width, timeline.frames[self.done]),
-            Content::Live(sheet) => {
-                self.palette.indices(&live::compose(sheet, &self.picture, self.done, layout.background))
+            Content::Timeline(timeline) => {
+                timeline.compose(&self.picture, (width, layout.scale), timeline.frames[frame])
             }
-            Content::Steps(animation) => compose_steps(animation, &self.picture, self.done),
+            Content::Live(sheet) => {
+                self.palette.indices(&live::compose(sheet, (&self.picture, layout.scale), frame, layout.background))
+            }
+            Content::Steps(animation) => compose_steps(animation, &self.picture, layout.scale, frame),
         };
         current.extend(&self.footer);
         let mut frame = changed(&self.previous, &current, width);

@@ -127,7 +127,7 @@ impl<'a> Export<'a> {
             (Form::Mermaid, _) => Ok(mermaid::write_steps(self)),
 
             (Form::Animation, Picture::Timeline) => animated::write(self),
-            (Form::Animation, Picture::Live) => Live::of(self).animated(),
+            (Form::Animation, Picture::Live) => Live::moving(self).animated(),
             (Form::Animation, _) => Ok(self.animation().write(self.colour_scheme, &self.address)),
 
             (_, Picture::Timeline) => picture::write(self, width <= f64::from(SMALL_PX)),
@@ -137,7 +137,7 @@ impl<'a> Export<'a> {
     }
 
     pub(crate) fn title(&self) -> String {
-        self.figure().title().in_language(self.language).to_owned()
+        self.figure().file_title().in_language(self.language).to_owned()
     }
 
     pub(crate) fn width(&self, usual_px: u32) -> f64 {

@@ -9,6 +9,7 @@
 //! | --- | --- |
 //! | [`story`] | a run's bands, arrows, key steps and decisive event |
 //! | [`outline`] | the few rows that tell what happened, which diagrams and the terminal show |
+//! | [`composition`] | the nodes, grid, controls and tries that a sandbox or an author describes |
 //! | [`live`], [`load`], [`ownership`] | a run as it plays: its controls, pace and tries; its traffic; who has what |
 //! | [`difference`], [`omitted`] | what distinguishes two runs, and the faults that one of them went without |
 //! | [`kind`], [`subject`] | which picture a link shows, and which one suits a run |
@@ -24,6 +25,7 @@
 //!
 //! `tests/command_line/outlets.rs` crosses every kind of link with every outlet. A new kind or outlet gets a row there.
 
+pub mod composition;
 pub mod difference;
 pub mod draft;
 pub mod edits;

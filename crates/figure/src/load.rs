@@ -4,9 +4,9 @@
 //! orange once it has used half of that time.
 
 use crate::ShownRun;
+use crate::composition::{Gauge, Traffic};
 use crate::ownership::Ownership;
 use faultline_protocol::card::literal;
-use faultline_protocol::sandbox::{Gauge, Traffic};
 use faultline_scenario::words::span;
 use faultline_sim::payload::{Outcome, Subject, Tone};
 use faultline_sim::sorted::{SortedMap, sort_by_key};
@@ -32,7 +32,7 @@ pub struct Load {
     /// The greatest acceptable value, if the sandbox declares one.
     pub limit: Option<u64>,
     late: Span,
-    drops: &'static [&'static str],
+    drops: Vec<String>,
     /// When each request was first sent.
     starts: SortedMap<Subject, Instant>,
     /// Each response's latency, or each change of the backlog, in the order of time.
@@ -55,13 +55,13 @@ impl Load {
             client = Some(request.name.from);
         }
 
-        let gauge = traffic.map_or(Gauge::Latency, |traffic| traffic.gauge);
-        let samples = match gauge {
+        let gauge = traffic.map_or(Gauge::Latency, |traffic| traffic.gauge.clone());
+        let samples = match &gauge {
             Gauge::Backlog(id) => backlogs(run, run.topology.named(id)?),
             _ => latencies(run, client, &starts),
         };
         let late = traffic.map_or_else(|| Span::micros(LATE_FACTOR * median(&samples)), |traffic| traffic.late);
-        let drops = traffic.map_or(&[][..], |traffic| traffic.drops);
+        let drops = traffic.map(|traffic| traffic.drops.clone()).unwrap_or_default();
         Some(Load { gauge, limit: traffic.map(|traffic| traffic.limit), late, drops, starts, samples })
     }
 
@@ -80,7 +80,8 @@ impl Load {
 
     /// Whether a message says that its sender has dropped a request.
     pub fn is_drop(&self, message: &Message) -> bool {
-        self.drops.contains(&message.name.kind) || message.payload.tone() == Tone::Decision(Outcome::Abort)
+        self.drops.iter().any(|kind| kind == message.name.kind)
+            || message.payload.tone() == Tone::Decision(Outcome::Abort)
     }
 
     /// The measure at an instant.
@@ -137,14 +138,14 @@ impl Load {
     }
 
     fn node_name(&self, run: &ShownRun) -> Option<Text> {
-        let Gauge::Backlog(id) = self.gauge else { return None };
+        let Gauge::Backlog(id) = &self.gauge else { return None };
         Some(run.topology.display_name(run.topology.named(id)?))
     }
 }
 
 /// What a sandbox about load declares.
-pub fn traffic(run: &ShownRun) -> Option<Traffic> {
-    run.scenario.sandbox()?.traffic
+pub fn traffic(run: &ShownRun) -> Option<&Traffic> {
+    run.composition().traffic.as_ref()
 }
 
 fn latencies(run: &ShownRun, client: Option<NodeId>, starts: &SortedMap<Subject, Instant>) -> Vec<(Instant, u64)> {

@@ -12,7 +12,10 @@ use faultline_protocol::ScenarioSpec;
 use faultline_protocol::annotation::Figure;
 use faultline_scenario::link::{Link, Picture};
 use faultline_scenario::side_by_side::carry;
-use faultline_text::Text;
+use faultline_text::{Text, say};
+
+/// A title has no room for more changed settings.
+const CHANGES_MAX: usize = 3;
 
 /// What a link shows. It is immutable, and a pure function of the link.
 pub struct Resolved<'a> {
@@ -110,7 +113,12 @@ impl<'a> Resolved<'a> {
         caption_in(&self.edits()?).cloned()
     }
 
-    /// The user's title, the question while it applies, or else the protocol's name.
+    /// Whether it is Live, as its author has composed it.
+    pub fn is_composed(&self) -> bool {
+        self.picture == Picture::Live && self.run.is_composed()
+    }
+
+    /// The user's title, which may be empty, the question while it applies, or else the protocol's name.
     pub fn title(&self) -> Text {
         if let Some(title) = self.edited_title() {
             return title;
@@ -125,6 +133,41 @@ impl<'a> Resolved<'a> {
             }
             _ => self.run.scenario.protocol.name(),
         }
+    }
+
+    /// The title in a file. A page says beside its question what has been changed, but a file travels alone.
+    pub fn file_title(&self) -> Text {
+        let title = self.title();
+        let scenario = &self.run.scenario;
+        let is_inherited = self.edited_title().is_none() && self.picture != Picture::Pair;
+        let Some(origin) = scenario.origin.filter(|_| is_inherited).map(|origin| origin.scenario()) else {
+            return title;
+        };
+
+        let mut changes = Vec::new();
+        for parameter in scenario.protocol.parameters() {
+            if let Some(value) =
+                scenario.values.get(parameter.key).filter(|it| Some(*it) != origin.values.get(parameter.key))
+            {
+                let (name, value) = (&parameter.name, parameter.named(value));
+                changes.push(say!("{name}: {value}", "{}：{}", name.zh, value.zh));
+            }
+        }
+
+        // A question is about its scenario's settings, and a sandbox's title only names its topic.
+        let is_question = !scenario.values.is_sandbox() && title != scenario.protocol.name();
+        let subject = if is_question && !changes.is_empty() { scenario.protocol.name() } else { title };
+        if is_question && changes.is_empty() && scenario.faults != origin.faults {
+            changes.push(Text::new("with more faults", "加入了其他故障"));
+        } else if is_question && changes.is_empty() && scenario.seed != origin.seed {
+            let seed = scenario.seed;
+            changes.push(say!("seed {seed}", "种子 {seed}"));
+        }
+        if changes.is_empty() || changes.len() > CHANGES_MAX {
+            return subject;
+        }
+        let changes = Text::list(changes);
+        say!("{subject} ({changes})", "{}（{}）", subject.zh, changes.zh)
     }
 
     /// The text under the title: the user's, or else the answer. A pair says what its change did. It may be empty.

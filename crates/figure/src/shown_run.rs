@@ -1,5 +1,6 @@
 //! A run with all that figures derive from it.
 
+use crate::composition::Composition;
 use crate::edits::{self, Edited};
 use crate::naming::Naming;
 use crate::neighbours::Neighbours;
@@ -17,6 +18,7 @@ pub struct ShownRun {
     pub(crate) run: Run,
     pub(crate) story: OnceLock<Story>,
     pub(crate) outline: OnceLock<Outline>,
+    pub(crate) composition: OnceLock<Arc<Composition>>,
     pub(crate) neighbours: Neighbours,
     /// The latest names that it has had. Its copies share them.
     pub(crate) naming: Arc<Mutex<Option<Arc<Naming>>>>,
@@ -41,6 +43,7 @@ impl ShownRun {
             run,
             story: OnceLock::new(),
             outline: OnceLock::new(),
+            composition: OnceLock::new(),
             neighbours: Neighbours::default(),
             naming: Arc::default(),
             edited: None,

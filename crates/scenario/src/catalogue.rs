@@ -5,11 +5,9 @@ use super::notation::Notation;
 use super::{About, Scenario};
 use faultline_check::Verdict;
 use faultline_link::parsing::nearest;
-use faultline_protocol::Value;
 use faultline_protocol::sandbox::{ID_SUFFIX, Sandbox};
 use faultline_protocol::{Expected, Family, Protocol, ScenarioSpec};
 use faultline_sim::sorted::sort_by_key;
-use faultline_sim::time::Instant;
 use std::iter;
 
 /// The IDs of the default scenario, which is a failure, and of its fix.
@@ -118,23 +116,6 @@ impl Scenario {
 
         let origin = self.origin?;
         self.protocol.sandboxes().iter().find(|sandbox| sandbox.spec.id == origin.scenario_spec.id)
-    }
-
-    pub fn parsed(&self, settings: &[(&'static str, &str)]) -> Vec<(&'static str, Value)> {
-        let mut values = Vec::new();
-        for &(key, text) in settings {
-            if let Some(parameter) = self.protocol.parameters().iter().find(|parameter| parameter.key == key)
-                && let Ok(value) = parameter.parse(text)
-            {
-                values.push((key, value));
-            }
-        }
-        values
-    }
-
-    /// When playback begins: at the start, or after a sandbox's warm-up.
-    pub fn warmed_up(&self) -> Instant {
-        self.sandbox().map_or(Instant::START, |sandbox| Instant::START + sandbox.warm_up)
     }
 
     /// The catalogue scenario that this one is, however the user arrived at it and however long it runs.

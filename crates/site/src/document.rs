@@ -64,6 +64,7 @@ impl Document<'_> {
                 meta property="og:title" content=(edition.words(metadata.preview_title));
                 meta property="og:description" content=(edition.words(metadata.preview));
                 meta property="og:type" content="article";
+                (self.shell.preview_image(edition, self.base.unwrap_or(&up)))
                 @if let Some(base) = self.base {
                     @let english = format!("{base}{}/", self.folder);
                     link rel="canonical" href={ (english) (edition.under) };

@@ -28,7 +28,7 @@ pub(crate) fn front_sandbox(edition: Edition) -> Markup {
 pub(crate) fn first_frame(link: &str, edition: Edition) -> Markup {
     let player = opened(link, edition);
     let playback = Playback::new(&player);
-    let tries = player.run.scenario.sandbox().map_or(&[][..], |sandbox| sandbox.tries);
+    let tries = &player.run.composition().tries;
     let sentence = playback.instruction().map(|text| edition.words(&player.run.expand_mentions(text)));
     let next = tries.get(1).map(|next| edition.words(&words::next_try(&next.name))).unwrap_or_default();
 

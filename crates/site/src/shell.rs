@@ -1,11 +1,12 @@
 //! The built `index.html`: the app's shell, into which the front page and every scenario page are inserted.
 
-use crate::edition::Edition;
+use crate::edition::{ENGLISH, Edition};
 use crate::failure::Failure;
+use crate::files::SCENARIOS;
 use faultline_scenario::catalogue::Catalogue;
 use maud::{Markup, PreEscaped, html};
 use std::fs;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 /// The name prefixes of the style sheets that lay out a first frame, in cascade order.
 const SHEETS: [&str; 10] =
@@ -13,13 +14,20 @@ const SHEETS: [&str; 10] =
 
 /// The comments around the front page's first frame, by which a later call finds and replaces it.
 const FIRST_FRAME: (&str, &str) = ("    <!-- The first frame. -->\n", "    <!-- The page. -->\n");
+/// Likewise around its link preview.
+const PREVIEW: (&str, &str) = ("<!--preview-->", "<!--/preview-->");
 
 const CHUNKS: &str = "name=\"faultline-parts\" content=\"";
 const SOURCE: &str = "id=\"faultline-source\" content=\"";
 const BODY: &str = "<body>\n";
 
 /// The built page without a first frame.
-pub(crate) struct Shell(String);
+pub(crate) struct Shell {
+    page: String,
+    folder: PathBuf,
+    /// The folder of the default scenario, whose card is the preview of a page without one of its own.
+    opening: Option<String>,
+}
 
 impl Shell {
     pub fn read(catalogue: Catalogue, folder: &Path) -> Result<Shell, Failure> {
@@ -41,24 +49,45 @@ impl Shell {
         let listed = between(&page, CHUNKS, "\"")?;
         let chunks: Vec<String> = listed[CHUNKS.len()..listed.len() - 1].split(' ').map(renamed).collect();
         let page = page.replace(listed, &format!("{CHUNKS}{}\"", chunks.join(" ")));
-        Ok(Shell(page))
+        let opening = catalogue.opening().map(|listed| format!("{SCENARIOS}/{}/", listed.scenario_spec.id));
+        Ok(Shell { page, folder: folder.to_owned(), opening })
     }
 
     /// The URL of the source code, if the build was given one.
     pub fn source(&self) -> Option<&str> {
-        let (url, _) = self.0.split_once(SOURCE)?.1.split_once('"')?;
+        let (url, _) = self.page.split_once(SOURCE)?.1.split_once('"')?;
         Some(url).filter(|url| !url.is_empty())
     }
 
-    pub(crate) fn front_page(&self, frames: &Markup) -> Result<String, Failure> {
+    pub(crate) fn front_page(&self, frames: &Markup, base: Option<&str>) -> Result<String, Failure> {
+        let description = between(&self.page, "<meta name=\"description\"", "/>")?;
+        let preview = html! {
+            meta property="og:title" content="Faultline";
+            (PreEscaped(description.replace("name=\"description\"", "property=\"og:description\"")))
+            meta property="og:type" content="website";
+            (self.preview_image(ENGLISH, base.unwrap_or("")))
+        };
+
         let (begin, end) = FIRST_FRAME;
-        replaced(&self.0, &[(BODY, &format!("{BODY}{begin}{}\n{end}", frames.0))])
+        let head = format!("{description}{}{}{}", PREVIEW.0, preview.0, PREVIEW.1);
+        replaced(&self.page, &[(description, &head), (BODY, &format!("{BODY}{begin}{}\n{end}", frames.0))])
+    }
+
+    /// The image of a link preview, if the site has cards. `root` is the site's URL, or else the path to it.
+    pub(crate) fn preview_image(&self, edition: Edition, root: &str) -> Markup {
+        let cards =
+            self.opening.iter().flat_map(|folder| [edition.under, ""].map(|under| format!("{folder}{under}card.png")));
+        let card = cards.into_iter().find(|card| self.folder.join(card).is_file());
+        html! {
+            @if let Some(card) = &card { meta property="og:image" content={ (root) (card) }; }
+            meta name="twitter:card" content=(if card.is_some() { "summary_large_image" } else { "summary" });
+        }
     }
 
     /// The shell in a scenario's folder. `head` replaces its title, description and style sheets.
     pub fn scenario_page(&self, edition: Edition, head: &Markup, frame: &Markup) -> Result<String, Failure> {
         let up = edition.up();
-        let mut page = self.0.clone();
+        let mut page = self.page.clone();
         while let Ok(sheet) = between(&page, "<link rel=\"stylesheet\" href=\"./", ">") {
             page = page.replace(sheet, "");
         }
@@ -66,7 +95,7 @@ impl Shell {
             &page,
             &[
                 ("<link rel=\"modulepreload\"", "<link rel=\"modulepreload\" fetchpriority=\"low\""),
-                (between(&self.0, "<meta name=\"description\"", "/>")?, ""),
+                (between(&self.page, "<meta name=\"description\"", "/>")?, ""),
                 ("<html lang=\"en\">", &format!("<html lang=\"{}\">", edition.tag)),
                 ("=\"./", &format!("=\"{up}")),
             ],
@@ -79,15 +108,21 @@ impl Shell {
 
     /// The elements that name the icon and the worker, for the head of a document. `up` leads to the site's root.
     pub(crate) fn icon_and_worker(&self, up: &str) -> Result<Markup, Failure> {
-        let icon = between(&self.0, "<link rel=\"icon\"", "/>")?.replace("./", up);
-        let worker = between(&self.0, "<meta name=\"faultline-worker\"", ">")?;
+        let icon = between(&self.page, "<link rel=\"icon\"", "/>")?.replace("./", up);
+        let worker = between(&self.page, "<meta name=\"faultline-worker\"", ">")?;
         Ok(html! { (PreEscaped(icon)) (PreEscaped(worker)) })
     }
 }
 
-/// The front page without its first frame, if it has one.
+/// The front page without its first frame and its link preview, if it has them.
 pub fn without_first_frame(page: &str) -> String {
-    between(page, FIRST_FRAME.0, FIRST_FRAME.1).map_or_else(|_| page.to_owned(), |frame| page.replace(frame, ""))
+    let mut page = page.to_owned();
+    for (begin, end) in [FIRST_FRAME, PREVIEW] {
+        if let Ok(part) = between(&page, begin, end) {
+            page = page.replace(part, "");
+        }
+    }
+    page
 }
 
 /// The concatenated style sheets that a first frame needs.

@@ -109,7 +109,7 @@ impl<'a> Site<'a> {
     }
 
     fn front(&self) -> Result<usize, Failure> {
-        self.save(&[("index.html".to_owned(), self.shell.front_page(&front::frames(self.shell.source()))?)])
+        self.save(&[("index.html".to_owned(), self.shell.front_page(&front::frames(self.shell.source()), self.base)?)])
     }
 
     fn scenario(&self, listed: Listed, run: &ShownRun) -> Result<usize, Failure> {

@@ -200,7 +200,9 @@ impl PlayerState {
     pub fn title(&self) -> Text {
         // Only the user's title depends on the picture, and a pair's other run takes a simulation.
         let has_edits = self.run.scenario.figure_edits.is_some();
-        resolved::with_picture(self, if has_edits { self.picture } else { Picture::Steps }).title()
+        let title = resolved::with_picture(self, if has_edits { self.picture } else { Picture::Steps }).title();
+        // A figure may go without a title, but a page and a link need one.
+        if title == Text::NONE { self.run.scenario.protocol.name() } else { title }
     }
 
     /// Moves the playhead and updates the scene.
@@ -260,7 +262,7 @@ impl PlayerState {
 
     /// The first event that plays.
     pub fn plays_from(&self) -> EventIndex {
-        let warmed_up = self.is_sandbox().then(|| self.run.scenario.warmed_up());
+        let warmed_up = Some(self.run.warmed_up()).filter(|at| self.is_sandbox() || *at > Instant::START);
         self.range.from.or(warmed_up).map_or(0, |from| self.run.trace.event_at(from))
     }
 

@@ -26,7 +26,7 @@ impl Player {
     /// Opens a link such as `1/raft-sandbox`.
     pub fn open(catalogue: Catalogue, link: &str) -> Player {
         let scenario = scenario(catalogue, link);
-        let now = scenario.warmed_up();
+        let now = run_beyond(scenario.clone(), Instant::START).warmed_up();
         Player { run: run_beyond(scenario, now), now }
     }
 
@@ -146,8 +146,8 @@ impl Player {
     /// Follows one of its sandbox's tries to the result. `look` sees every stop, with its instruction or the result.
     #[track_caller]
     pub fn follow(&mut self, index: usize, look: &mut dyn FnMut(&Player, &Stop)) -> &mut Player {
-        let mut guide = Guide::start(&self.run.scenario, index).expect("a try");
-        self.now = guide.scenario.warmed_up();
+        let mut guide = Guide::start(&self.run, index).expect("a try");
+        self.now = self.run.warmed_up();
         loop {
             self.run = run_beyond(guide.scenario.clone(), self.now);
             let Some(stop) = guide.stop(&self.run, &Pace::of(&self.run)) else {

@@ -2,6 +2,7 @@
 
 use crate::ui::environment::{self, window};
 use crate::ui::faults::targets::FLOW_ID;
+use crate::ui::live::{COMPOSED_ID, estimated_height};
 use crate::ui::sql;
 use crate::ui::views::Breakpoint;
 use faultline_picture::Orientation;
@@ -38,7 +39,7 @@ fn of_picture(state: &State, orientation: Orientation, width: f64) -> f64 {
 
 /// The height that this embed needs at its current width, in pixels. `None` if it shows no run.
 pub fn measured(state: &State) -> Option<u32> {
-    if let Some(page) = environment::element(sql::PAGE_ID) {
+    if let Some(page) = environment::element(sql::PAGE_ID).or_else(|| environment::element(COMPOSED_ID)) {
         // Its height may have been rounded down.
         return Some(page.client_height() as u32 + 1);
     }
@@ -64,6 +65,10 @@ pub fn estimated(state: &State, has_section: bool) -> u32 {
     const CONTROLS_PX: f64 = 108.0;
     const LISTING_PX: f64 = 34.0;
     const NOTICE_PX: f64 = 28.0;
+    if state.chosen_picture() == Picture::Live && state.player.run.is_composed() {
+        let heights = SCREENS.map(|(_, width, _)| estimated_height(&state.player.run, width, state.language));
+        return (heights[0].max(heights[1]) as u32).next_multiple_of(20);
+    }
     if state.player.is_sandbox() || state.chosen_picture() == Picture::Live {
         return LIVE_PX.1;
     }

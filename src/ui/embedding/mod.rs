@@ -117,7 +117,7 @@ impl Embedding {
                     host_handle.replace(Some(host));
                 }
                 // A poster shows the ending.
-                Some(Order::Poster) if dispatcher.state().frame.reveals => {}
+                Some(Order::Poster) if dispatcher.state().frame.reveals || dispatcher.state().is_composed_embed() => {}
                 Some(Order::Poster) => poster_handle.show(&dispatcher),
                 Some(order) => {
                     if !matches!(order, Order::Pause | Order::Theme(_)) {
@@ -146,7 +146,7 @@ impl Embedding {
                 host.report_height(&dispatcher.state());
             }
         };
-        let picture = element(FLOW_ID).or_else(|| element(sql::PAGE_ID));
+        let picture = element(super::live::COMPOSED_ID).or_else(|| element(FLOW_ID)).or_else(|| element(sql::PAGE_ID));
         let observer = picture.and_then(|picture| ResizeListener::new([picture], report));
         self.observed = Some((run, observer));
     }

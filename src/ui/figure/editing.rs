@@ -73,8 +73,13 @@ impl Editing {
 
     /// The state with the typed changes, which the page itself has only after its next render.
     pub fn committed(&self) -> Shared<State> {
+        self.after(&[])
+    }
+
+    /// The same with further changes.
+    pub fn after(&self, changes: &[FigureEdit]) -> Shared<State> {
         let state = self.app.dispatcher.state();
-        self.apply(&[]).and_then(|action| state.after(action)).map_or(state, Shared::new)
+        self.apply(changes).and_then(|action| state.after(action)).map_or(state, Shared::new)
     }
 
     /// Does something else, after the typed changes.

@@ -11,6 +11,7 @@ use faultline_figure::edits::{FigureEdit, written};
 use faultline_figure::outline::sheet::{Handle, Sheet};
 use faultline_figure::outline::{Row, RowKind};
 use faultline_protocol::annotation::{Annotation, Name};
+use faultline_scenario::link::Picture;
 use faultline_sim::trace::NodeId;
 use faultline_state::resolved;
 use faultline_text::{Text, say};
@@ -27,6 +28,11 @@ pub(super) fn captions(editing: &Editing, figure: &Resolved, caption: &Text) -> 
     // Removing the figure's own caption takes an edit.
     let has_own = figure.answer().is_some() || figure.hint().is_some() || figure.run().origin().is_some();
     let run = editing.app.state.player.run.clone();
+    // The preview of Live has only what the author has written.
+    let (title, caption) = match figure.picture() {
+        Picture::Live => (figure.edited_title().unwrap_or(Text::NONE), figure.edited_caption().unwrap_or(Text::NONE)),
+        _ => (figure.title(), caption.clone()),
+    };
     let on_caption = move |caption: Text| {
         let is_unset = caption == Text::NONE && !has_own;
         let edit = Annotation::Caption(caption);
@@ -34,8 +40,8 @@ pub(super) fn captions(editing: &Editing, figure: &Resolved, caption: &Text) -> 
     };
     html! {
         <>
-            <Field editing={editing.clone()} id={TITLE_ID} name={Text::new("Title", "标题")} value={figure.title()} most={TEXT_MAX} changes={on_title} />
-            <Field editing={editing.clone()} id="figure-caption" name={Text::new("Text under the title", "标题下的说明")} value={caption.clone()}
+            <Field editing={editing.clone()} id={TITLE_ID} name={Text::new("Title", "标题")} value={title} most={TEXT_MAX} changes={on_title} />
+            <Field editing={editing.clone()} id="figure-caption" name={Text::new("Text under the title", "标题下的说明")} value={caption}
                 most={TEXT_MAX} changes={on_caption} />
         </>
     }

@@ -1,6 +1,7 @@
 //! Edit figure: the editor, and the notice that the reader of an edited figure gets.
 
 mod canvas;
+mod composer;
 mod editing;
 mod field;
 mod forms;
@@ -18,7 +19,9 @@ use canvas::{Canvas, Selected};
 use editing::{Editing, use_editing};
 use faultline_export::EventRange;
 use faultline_export::{ImageFrame, WIDTH_PX};
+use faultline_figure::composition::change::Change;
 use faultline_figure::draft::Draft;
+use faultline_figure::edits::FigureEdit;
 use faultline_figure::review::{self, OldName};
 use faultline_picture::layout::{Frame, Layout};
 use faultline_scenario::link::Picture;
@@ -78,6 +81,7 @@ pub fn Editor(AppProps { app }: &AppProps) -> Html {
     let player = &app.state.player;
     let editing = use_editing(app);
     let selected = use_state_eq(|| None::<Selected>);
+    let recorder = use_state_eq(|| None);
     let settings = use_state_eq(|| Settings { from_here: false, ..Settings::new(&app.state) });
     let outputs = use_outputs(app, (*settings).clone(), {
         let editing = editing.clone();
@@ -96,6 +100,12 @@ pub fn Editor(AppProps { app }: &AppProps) -> Html {
     let unapplied = drawn.draft.as_ref().map_or(&[][..], |draft| &draft.unapplied);
     let to_review = unapplied.len() + drawn.old_names.len();
     let has_rows = matches!(picture, Picture::Steps | Picture::Pair);
+    let is_live = picture == Picture::Live;
+    // The preview is composed even before the first change, and so must its embed be.
+    let for_embed = Callback::from({
+        let editing = editing.clone();
+        move |()| editing.after(&Vec::from_iter(is_live.then_some(FigureEdit::Compose(Change::Begin))))
+    });
     let laid_out = drawn.layout.as_ref().zip(drawn.draft.as_ref());
     let form = selected.as_ref().zip(drawn.draft.as_ref()).and_then(|(it, draft)| forms::selected(&editing, draft, it));
     let on_press = Callback::from({
@@ -108,15 +118,16 @@ pub fn Editor(AppProps { app }: &AppProps) -> Html {
     };
 
     html! {
-        <Modal app={app.clone()} title={words::EDIT_FIGURE} focus="close-sharing" {on_press}>
+        <Modal app={app.clone()} title={words::EDIT_FIGURE} focus="close-sharing" {on_press} plays={is_live}>
             <div class="figure-editor" onkeydown={switches::on_key(&editing)}>
                 { style_sheet("figure") }
                 <div class="figure-canvas">
+                    if is_live { { composer::preview(&editing, &recorder) } }
                     <div class="options">{ options::image_frame(app, &settings, request.as_ref()) }</div>
-                    <p class="small muted">{ app.text(&if has_rows { HINT } else { NAMES_HINT }) }</p>
+                    if !is_live { <p class="small muted">{ app.text(&if has_rows { HINT } else { NAMES_HINT }) }</p> }
                     if let Some(((layout, picture), draft)) = laid_out {
                         { Canvas { editing: &editing, layout, draft, selected: &selected }.view(picture.clone()) }
-                    } else {
+                    } else if !is_live {
                         { outputs.image() }
                     }
                 </div>
@@ -126,7 +137,9 @@ pub fn Editor(AppProps { app }: &AppProps) -> Html {
                 </div>
                 <div class="figure-panel">
                     { forms::captions(&editing, &resolved::of(&app.state), &drawn.caption) }
+                    if is_live { { composer::panel(&editing, &recorder) } }
                     if !has_rows { { forms::names(&editing) } }
+                    { switches::title(&editing) }
                     { switches::history(&editing) }
                     { switches::picture(&editing, drawn.layout.as_ref().is_some_and(|(layout, _)| layout.has_band)) }
                     { switches::reveal(app, &settings) }
@@ -139,9 +152,9 @@ pub fn Editor(AppProps { app }: &AppProps) -> Html {
                 </div>
                 <div class="figure-outputs">
                     { lists::reminder(&editing, to_review) }
-                    { outputs.for_figure() }
+                    { outputs.for_figure(for_embed) }
                     { code::notice(app, &settings) }
-                    if is_touched() && laid_out.is_some() { { outputs.image() } }
+                    if is_touched() && (is_live || laid_out.is_some()) { { outputs.image() } }
                 </div>
             </div>
         </Modal>

@@ -13,7 +13,7 @@ use faultline_text::Text;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-fn checkbox(app: &AppContext, id: String, name: &Text, checked: bool, onchange: Callback<Event>) -> Html {
+pub(super) fn checkbox(app: &AppContext, id: String, name: &Text, checked: bool, onchange: Callback<Event>) -> Html {
     html! { <label class="check"><input type="checkbox" {id} {checked} {onchange} /><span>{ app.text(name) }</span></label> }
 }
 
@@ -31,9 +31,33 @@ pub(super) fn picture(editing: &Editing, has_band: bool) -> Html {
         <div class="figure-switches">
             <>{ for Extra::ALL.map(|extra| without(editing, extra)) }</>
             { pair(editing) }
+            { live(editing) }
             if has_band || editing.has(&Annotation::Without(Extra::Band)) { { without(editing, Extra::Band) } }
         </div>
     }
+}
+
+fn live(editing: &Editing) -> Html {
+    let handler = editing.clone();
+    let onclick = move |_: MouseEvent| handler.then(Action::Picture(Picture::Live));
+    let name = editing.app.text(&Text::new("Make it interactive", "做成交互图"));
+    html! { <button class="topic-link" id="figure-live" {onclick}>{ name }</button> }
+}
+
+/// An image has a title unless its author removes it. A composed embed has only one that its author has written.
+pub(super) fn title(editing: &Editing) -> Html {
+    let none = Annotation::Title(Text::NONE);
+    let is_on = !editing.has(&none);
+    let changes = [if is_on { FigureEdit::Set(none) } else { FigureEdit::Unset(none) }];
+    let handler = editing.clone();
+    let onchange = move |_: Event| drop(handler.apply(&changes));
+    checkbox(
+        &editing.app,
+        "figure-has-title".to_owned(),
+        &Text::new("Title in images", "图片中显示标题"),
+        is_on,
+        onchange.into(),
+    )
 }
 
 fn without(editing: &Editing, extra: Extra) -> Html {

@@ -1,20 +1,21 @@
 //! The picture in the DOM: one SVG group for each sprite, which is rewritten or moved only if it differs from the last frame.
 
-use super::is_editable;
 use crate::ui::context::AppContext;
 use crate::ui::environment;
 use crate::ui::faults::targets::FLOW_ID;
 use crate::ui::patch::patch;
 use faultline_figure::ShownRun;
+use faultline_figure::live::{Moment, Outcome};
 use faultline_picture::flow::Point;
 use faultline_picture::live::{Key, Shot, Sprite, Stage};
 use faultline_picture::path::written;
 use faultline_scenario::run::Scene;
-use faultline_state::live::Playback;
+use faultline_sim::trace::NodeId;
 use faultline_state::shared::Shared;
 use faultline_text::Language;
+use std::sync::Arc;
 use wasm_bindgen::JsCast;
-use web_sys::{Element, MouseEvent, Node, SvgElement};
+use web_sys::{Element, HtmlElement, MouseEvent, Node, SvgElement};
 use yew::prelude::*;
 
 const SVG: &str = "http://www.w3.org/2000/svg";
@@ -28,7 +29,9 @@ pub(super) struct Canvas {
     svg: NodeRef,
     layer: NodeRef,
     size: (f64, f64),
-    is_editable: bool,
+    /// The height that a composed figure has asked for, and for what.
+    fitted: Option<(Fit, f64)>,
+    has_buttons: bool,
     highlighted: Vec<Key>,
     staged: Option<Staged>,
     /// The last frame, and the element of each of its sprites.
@@ -39,6 +42,21 @@ pub(super) struct Canvas {
     is_behind: bool,
     /// Whether the player's event has left its shot to the next frame.
     is_shot_due: bool,
+}
+
+/// A width, the figure's edits, and a language. A slider is none of these, so the post does not move under it.
+type Fit = (i32, Option<Arc<str>>, Language);
+
+/// One run at the playhead.
+#[derive(Clone, Copy)]
+pub(super) struct Shown<'a> {
+    pub run: &'a Shared<ShownRun>,
+    pub scene: &'a Shared<Scene>,
+    pub moment: &'a Moment,
+    pub outcome: Option<&'a Outcome>,
+    pub language: Language,
+    /// Whether its nodes and messages can be selected.
+    pub has_buttons: bool,
 }
 
 /// A stage and a shot, with what they were made for.
@@ -73,45 +91,85 @@ impl Canvas {
         }
     }
 
-    /// Prepares the frames after the player's event. The stage stays when the user adds a fault.
-    pub fn follow(&mut self, app: &AppContext, playback: &Playback, is_playing: bool) {
-        let player = &app.state.player;
+    pub fn is_fitted_to(&self, app: &AppContext) -> bool {
+        let wanted = (&app.state.player.run.scenario.figure_edits, app.language());
+        self.fitted.as_ref().is_some_and(|((_, edits, language), _)| (edits, *language) == wanted)
+    }
+
+    /// Makes it as tall as its run needs at its width, and returns that height.
+    pub fn fit_height(&mut self, app: &AppContext) -> f64 {
+        let run = &app.state.player.run;
+        let width = self.container().map_or(0, |container| container.client_width());
+        let fit = (width, run.scenario.figure_edits.clone(), app.language());
+        let known = self.fitted.take().filter(|(own, _)| *own == fit);
+        let height = known.map_or_else(|| Stage::height(run, width.into(), app.language()), |(_, height)| height);
+
+        self.fitted = Some((fit, height));
+        self.set_height(height);
+        height
+    }
+
+    pub fn set_height(&self, height: f64) {
+        if let Some(container) = self.container() {
+            drop(container.unchecked_into::<HtmlElement>().style().set_property("height", &(written(height) + "px")));
+        }
+    }
+
+    /// Draws a node so far from its place, until the next frame.
+    pub fn drag(&mut self, node: NodeId, by: Point) {
+        let mut drawn = self.sprites.iter_mut().zip(&self.elements);
+        if let Some((sprite, element)) = drawn.find(|(sprite, _)| sprite.key == Key::Node(node)) {
+            let before = sprite.clone();
+            sprite.at = sprite.at + by;
+            update(element, Some(&before), sprite);
+        }
+    }
+
+    /// Prepares the frames after an event. The stage stays when the user adds a fault.
+    pub fn follow(&mut self, Shown { run, scene, moment, outcome, language, has_buttons }: Shown, is_playing: bool) {
         let was_shot_due = std::mem::take(&mut self.is_shot_due);
-        let language = app.language();
         let size = self.size;
 
         // Another system's nodes have other IDs.
-        if self.staged.as_ref().is_some_and(|staged| !node_ids(&staged.run).eq(node_ids(&player.run))) {
+        if self.staged.as_ref().is_some_and(|staged| !node_ids(&staged.run).eq(node_ids(run))) {
             self.sprites.clear();
             for element in self.elements.drain(..) {
                 element.remove();
             }
         }
 
-        let fitting = self.staged.take().filter(|staged| staged.fits(&player.run, size, language));
-        let mut staged = fitting.unwrap_or_else(|| {
-            let stage = Stage::of(&player.run, size, language);
-            if let Some(svg) = self.svg.cast::<Element>() {
-                set(&svg, "viewBox", &stage.view_box());
-                set(&svg, "data-written", "");
-            }
-            Staged { stage, run: player.run.clone(), size, language, shot: None }
+        let fitting = self.staged.take().filter(|staged| staged.fits(run, size, language));
+        let mut staged = fitting.unwrap_or_else(|| Staged {
+            stage: Stage::of(run, size, language),
+            run: run.clone(),
+            size,
+            language,
+            shot: None,
         });
 
-        let has_other_outcome = staged.stage.mark(playback.outcome());
-        let has_other_scene = staged.shot.as_ref().is_none_or(|(scene, _)| *scene != player.scene);
-        let is_continued = is_playing && staged.shot.is_some() && staged.run == player.run && !has_other_outcome;
+        let has_other_outcome = staged.stage.mark(outcome);
+        let has_other_scene = staged.shot.as_ref().is_none_or(|(known, _)| known != scene);
+        let is_continued = is_playing && staged.shot.is_some() && staged.run == *run && !has_other_outcome;
         if has_other_scene && is_continued && self.is_crowded() && !was_shot_due {
             self.is_shot_due = true;
         } else if has_other_scene || has_other_outcome {
-            let shot = staged.stage.shot(&player.run, &player.scene, playback.moment());
-            staged.shot = Some((player.scene.clone(), shot));
+            let shot = staged.stage.shot(run, scene, moment);
+            staged.shot = Some((scene.clone(), shot));
             self.is_new_shot = true;
+
+            // A hidden node that comes back may need another zoom.
+            let view_box = staged.stage.view_box();
+            if let Some(svg) =
+                self.svg.cast::<Element>().filter(|svg| svg.get_attribute("viewBox").as_ref() != Some(&view_box))
+            {
+                set(&svg, "viewBox", &view_box);
+                set(&svg, "data-written", "");
+            }
         }
 
-        staged.run = player.run.clone();
+        staged.run = run.clone();
         self.staged = Some(staged);
-        self.is_editable = is_editable(app);
+        self.has_buttons = has_buttons;
     }
 
     pub fn is_shot_due(&self) -> bool {
@@ -209,7 +267,7 @@ impl Canvas {
             set(&element, "class", "glides");
         }
 
-        if self.is_editable && sprite.bounds.is_some() {
+        if self.has_buttons && sprite.bounds.is_some() {
             set(&element, "role", "button");
             set(&element, "tabindex", "0");
         } else if sprite.description.is_some() {
@@ -231,7 +289,11 @@ fn is_same_system(one: &ShownRun, other: &ShownRun) -> bool {
     let identity = |run: &ShownRun| (run.scenario.protocol.id(), run.scenario.own_source().map(|source| source.text()));
     // A longer name needs a wider card.
     let has_same_names = one.topology.renamed == other.topology.renamed;
-    identity(one) == identity(other) && one.scenario.values == other.scenario.values && has_same_names
+    let is_composed_alike = one.scenario.figure_edits == other.scenario.figure_edits;
+    identity(one) == identity(other)
+        && one.scenario.values == other.scenario.values
+        && has_same_names
+        && is_composed_alike
 }
 
 /// If more than `at_once` cards have changed, keeps some as they are drawn, and returns true. A frame that has computed a

@@ -14,20 +14,33 @@ use yew::prelude::*;
 pub(super) fn status(parts: &Parts) -> Html {
     let app = parts.app;
     let status = parts.playback.status();
-    let (class, sign, offer) = match status {
-        Status::Violated(it) => {
-            ("is-violated", PropertyStatus::Violated, Some((words::EXPLAIN, Command::Explain(it.id))))
-        }
-        Status::Stuck(it) => ("is-unmet", PropertyStatus::Open, Some((words::EXPLAIN, Command::Explain(it.id)))),
-        Status::AtLimit => ("is-unmet", PropertyStatus::Undecided, Some((words::START_OVER, Command::StartOver))),
-        _ => ("", PropertyStatus::Holds, None),
+    let offer = match status {
+        Status::Violated(it) | Status::Stuck(it) => Some((words::EXPLAIN, Command::Explain(it.id))),
+        Status::AtLimit => Some((words::START_OVER, Command::StartOver)),
+        _ => None,
     };
 
     let button = offer.map(|(name, command)| {
         let onclick = parts.on_click(Some(Message::Dispatch(Action::Live(command))));
         html! { <button class="button" id="explain" {onclick}>{ app.text(&name) }</button> }
     });
-    html! { <div class="live-verdict" role="status">{ headline(parts, (class, sign), &status.text(), button.unwrap_or_default()) }</div> }
+    html! { <div class="live-verdict" role="status">{ headline(parts, look_of(status), &status.text(), button.unwrap_or_default()) }</div> }
+}
+
+/// A status line's class and its sign.
+pub(super) fn look_of(status: Status) -> (&'static str, PropertyStatus) {
+    match status {
+        Status::Violated(_) => ("is-violated", PropertyStatus::Violated),
+        Status::Stuck(_) => ("is-unmet", PropertyStatus::Open),
+        Status::AtLimit => ("is-unmet", PropertyStatus::Undecided),
+        _ => ("", PropertyStatus::Holds),
+    }
+}
+
+/// Only the latest event.
+pub(super) fn narration(parts: &Parts) -> Html {
+    let latest = parts.playback.moment().captions.last().map(|it| caption(parts.app, it));
+    html! { <div class="live-captions"><ol aria-label={parts.app.text(&words::RECENT_EVENTS)}>{ latest }</ol></div> }
 }
 
 pub(super) fn headline(parts: &Parts, (class, sign): (&'static str, PropertyStatus), text: &Text, aside: Html) -> Html {
@@ -43,7 +56,9 @@ pub(super) fn captions(parts: &Parts) -> Html {
     let instruction = match parts.mode {
         Mode::Picking(_) => Some(words::PICK_SIDE),
         _ if player.run.is_remote() => Some(player.scene.narration.clone()),
-        _ if is_editable(app) && (is_untouched || captions.is_empty()) => Some(words::TAP_HINT),
+        _ if is_editable(app) && !app.state.frame.embedded && (is_untouched || captions.is_empty()) => {
+            Some(words::TAP_HINT)
+        }
         _ => None,
     };
 

@@ -1,11 +1,12 @@
 //! Pointer and keyboard input on the picture. A touch only ever taps, so the page around it always scrolls.
 
 use super::menu::Menu;
-use super::{Live, Message, Mode, is_editable};
+use super::{Live, Look, Message, Mode};
 use crate::ui::faults::targets::FLOW_ID;
 use faultline_figure::live::Input;
 use faultline_picture::flow::Point;
-use faultline_picture::live::Key;
+use faultline_picture::live::{Direction, Key, Stage};
+use faultline_sim::trace::NodeId;
 use faultline_state::{Action, Move};
 use web_sys::{Element, Node};
 use yew::prelude::*;
@@ -19,6 +20,8 @@ pub enum Gesture {
     Click(MouseEvent),
     /// Enter or Space on a node or a message.
     Activate(Node),
+    /// An arrow key on a node.
+    Shift(Node, Direction),
     Step(Move),
     PlayOrPause,
     Escape,
@@ -28,11 +31,17 @@ pub enum Gesture {
 pub(super) struct Press {
     from: Point,
     to: Point,
+    /// The node that it moves, in the editor.
+    node: Option<NodeId>,
 }
 
 impl Press {
     pub fn line(&self) -> Option<[Point; 2]> {
-        ((self.to - self.from).length() >= LINE_PX_MIN).then_some([self.from, self.to])
+        (self.node.is_none() && (self.to - self.from).length() >= LINE_PX_MIN).then_some([self.from, self.to])
+    }
+
+    pub fn dragged(&self) -> Option<(NodeId, Point)> {
+        Some((self.node?, self.to - self.from))
     }
 }
 
@@ -40,6 +49,19 @@ impl Gesture {
     pub fn of_key(event: &KeyboardEvent, can_dismiss: bool) -> Option<Gesture> {
         let target = event.target_dyn_into::<Element>()?;
         let is_picture = target.id() == FLOW_ID && !(event.ctrl_key() || event.meta_key() || event.alt_key());
+        let directions = [
+            ("ArrowLeft", Direction::Left),
+            ("ArrowRight", Direction::Right),
+            ("ArrowUp", Direction::Up),
+            ("ArrowDown", Direction::Down),
+        ];
+        if let Some((_, direction)) = directions.iter().find(|(key, _)| *key == event.key())
+            && target.matches(".figure-preview [data-node]") == Ok(true)
+        {
+            event.prevent_default();
+            return Some(Gesture::Shift(target.into(), *direction));
+        }
+
         let gesture = match event.key().as_str() {
             "Escape" if can_dismiss => Gesture::Escape,
             "Enter" | " " if target.tag_name() == "g" => Gesture::Activate(target.into()),
@@ -60,7 +82,13 @@ pub(super) fn handle(live: &mut Live, context: &Context<Live>, gesture: &Gesture
         Gesture::Escape => live.dismiss(),
         Gesture::Step(by) => app.dispatcher.emit(Action::Move(*by)),
         Gesture::PlayOrPause => context.link().send_message(Message::PlayOrPause),
-        _ if !is_editable(app) => return false,
+        Gesture::Shift(element, direction) => {
+            if let Some(Key::Node(node)) = live.canvas.key_of(element) {
+                arrange(live, context, &|stage| stage.moved(node, *direction));
+            }
+        }
+        Gesture::Pointer(event) if drag(live, context, event) => {}
+        _ if !context.props().takes_taps() => return false,
         Gesture::Pointer(event) if event.type_() == "pointermove" && event.pointer_type() == "touch" => return false,
         Gesture::Pointer(event) => track(live, context, event),
         Gesture::Activate(node) => select(live, context, live.canvas.key_of(node)),
@@ -81,12 +109,42 @@ pub(super) fn handle(live: &mut Live, context: &Context<Live>, gesture: &Gesture
     true
 }
 
+/// Moves a node in the editor. Returns whether the event belongs to such a move.
+fn drag(live: &mut Live, context: &Context<Live>, event: &PointerEvent) -> bool {
+    let can_move = matches!(context.props().look, Look::Preview(_)) && live.canvas.stage().is_some_and(Stage::has_grid);
+    let Some(point) = live.canvas.point_of(event).filter(|_| can_move) else { return false };
+    if event.type_() == "pointerdown" {
+        let Some(Key::Node(node)) = live.canvas.target_at(point).filter(|_| event.button() == 0) else { return false };
+        live.has_drawn = false;
+        live.press = Some(Press { from: point, to: point, node: Some(node) });
+        drop(live.canvas.container().map(|picture| picture.set_pointer_capture(event.pointer_id())));
+        return true;
+    }
+
+    let Some(Press { from, node: Some(node), .. }) = live.press else { return false };
+    live.press = (event.type_() == "pointermove").then_some(Press { from, to: point, node: Some(node) });
+    if event.type_() == "pointerup" && (point - from).length() >= LINE_PX_MIN / 2.0 {
+        live.has_drawn = true;
+        arrange(live, context, &|stage| stage.dropped(node, point));
+    }
+    true
+}
+
+fn arrange(live: &Live, context: &Context<Live>, lanes: &dyn Fn(&Stage) -> Vec<Vec<NodeId>>) {
+    if let (Look::Preview(on_grid), Some(stage)) =
+        (&context.props().look, live.canvas.stage().filter(|it| it.has_grid()))
+    {
+        let id = |node: NodeId| context.props().app.state.player.run.topology.name(node).to_owned();
+        on_grid.emit(lanes(stage).into_iter().map(|lane| lane.into_iter().map(id).collect()).collect());
+    }
+}
+
 fn track(live: &mut Live, context: &Context<Live>, event: &PointerEvent) {
     let Some(point) = live.canvas.point_of(event) else { return };
     match (event.type_().as_str(), &mut live.press) {
         ("pointerdown", _) => {
             live.has_drawn = false;
-            live.press = if event.button() == 0 { Some(Press { from: point, to: point }) } else { None };
+            live.press = if event.button() == 0 { Some(Press { from: point, to: point, node: None }) } else { None };
             // The release must arrive even if it happens outside the picture.
             drop(live.canvas.container().map(|picture| picture.set_pointer_capture(event.pointer_id())));
         }

@@ -1,7 +1,7 @@
-//! A sandbox's tries: a tab for each, and below the picture the current one's sentence and its next step.
+//! Tries: a tab for each, and below the picture the current one's sentence and its next step.
 
 use super::commentary::headline;
-use super::{Message, Parts};
+use super::{Message, Parts, composed};
 use crate::ui::context::AppContext;
 use crate::ui::{embedding, environment};
 use faultline_figure::live::{Grade, Outcome, Stop};
@@ -12,13 +12,13 @@ use faultline_index::subjects::after_sandbox;
 use faultline_state::live::{Command, words};
 use faultline_state::verdict::PropertyStatus;
 use faultline_state::{Action, Route, address};
-use faultline_text::{Text, say};
+use faultline_text::Text;
 use yew::prelude::*;
 
 pub(super) fn tabs(parts: &Parts) -> Html {
     let app = parts.app;
     let current = parts.playback.current_try();
-    let buttons = app.state.tries().iter().enumerate().map(|(index, it)| {
+    let buttons = parts.tries().iter().enumerate().map(|(index, it)| {
         html! {
             <button class="quiet" id={format!("try-{index}")} aria-current={(current == Some(index)).then_some("step")}
                 onclick={parts.on_click(Some(Message::StartTry(index)))}>
@@ -34,8 +34,8 @@ pub(super) fn view(parts: &Parts, index: usize) -> Html {
     let stop = parts.playback.awaited_step(&app.state.player);
     let is_result = stop.is_some_and(|stop| stop.choice.is_none());
     let outcome = parts.playback.outcome();
-    let explain =
-        outcome.and_then(|outcome| outcome.failure).map(|it| Message::Dispatch(Action::Live(Command::Explain(it.id))));
+    let failure = outcome.and_then(|outcome| outcome.failure).filter(|_| !parts.is_composed);
+    let explain = failure.map(|it| Message::Dispatch(Action::Live(Command::Explain(it.id))));
     let (main, leads_on) = main_button(parts, index, stop);
 
     html! {
@@ -46,7 +46,7 @@ pub(super) fn view(parts: &Parts, index: usize) -> Html {
             </div>
             <div class="live-next">
                 { main }
-                if leads_on {
+                if leads_on && (!parts.is_composed || composed::has_tools(parts)) {
                     <button class="quiet" id="leave-try" onclick={parts.on_click(Some(Message::LeaveTry))}>
                         { app.text(&words::FREE_PLAY) }
                     </button>
@@ -64,27 +64,23 @@ fn sentence(parts: &Parts) -> Option<Text> {
     let playback = parts.playback;
     let run = &parts.app.state.player.run;
     let narrates = playback.waiting_at().is_none() && !playback.plays_by_itself() && traffic(run).is_none();
-    if narrates && let Some(caption) = playback.moment().captions.last() {
+    let instruction = playback.instruction().filter(|text| **text != Text::NONE);
+    let is_unworded = instruction.is_none() && playback.outcome().is_none();
+    if (narrates || is_unworded)
+        && let Some(caption) = playback.moment().captions.last()
+    {
         return Some(caption.text.clone());
     }
-    Some(run.expand_mentions(playback.instruction()?))
+    Some(run.expand_mentions(instruction?))
 }
 
-/// A fix leads with what it has saved, and gives what still fails second.
 fn outcome_line(parts: &Parts, outcome: &Outcome) -> Html {
     let (class, sign) = match outcome.grade {
         Grade::Good => ("is-held", PropertyStatus::Holds),
         Grade::Bad => ("is-violated", PropertyStatus::Violated),
         _ => ("is-unmet", PropertyStatus::Open),
     };
-    let caveat = match outcome.failure {
-        Some(property) if outcome.grade == Grade::Good => {
-            let broken = &property.text.broken;
-            Some(say!("Still: {broken}", "仍然存在：{}", broken.zh))
-        }
-        _ => None,
-    };
-    let aside = html! { if let Some(caveat) = caveat { <small>{ parts.app.text(&caveat) }</small> } };
+    let aside = html! { if let Some(caveat) = outcome.caveat() { <small>{ parts.app.text(&caveat) }</small> } };
     headline(parts, (class, sign), &outcome.headline, aside)
 }
 
@@ -92,10 +88,11 @@ fn outcome_line(parts: &Parts, outcome: &Outcome) -> Html {
 /// the free controls.
 fn main_button(parts: &Parts, index: usize, stop: Option<&Stop>) -> (Html, bool) {
     let app = parts.app;
-    let (name, message) = match (stop, app.state.tries().get(index + 1)) {
+    let (name, message) = match (stop, parts.tries().get(index + 1)) {
         (Some(Stop { choice: Some(choice), .. }), _) => (choice.name.clone(), Some(Message::Proceed)),
         (None, _) if !parts.playback.plays_by_itself() => (words::PLAYING, None),
         (_, Some(next)) => (words::next_try(&next.name), Some(Message::StartTry(index + 1))),
+        (_, None) if parts.is_composed => (words::START_OVER, Some(Message::StartTry(0))),
         (_, None) => match way_on(parts.app) {
             Some(link) => return (link, true),
             None => (words::FREE_PLAY, Some(Message::LeaveTry)),

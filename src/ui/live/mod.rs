@@ -5,7 +5,7 @@
 //! | Layer | Folder | Job |
 //! | --- | --- | --- |
 //! | Model | `crates/figure/src/live/` | the pace, the moment at an event, controls and their edits, tries |
-//! | | `crates/scenario/src/ownership.rs`, `load.rs` | each message's owner; each request's age, and the chart |
+//! | | `crates/figure/src/ownership.rs`, `load.rs` | each message's owner; each request's age, and the chart |
 //! | Picture | `crates/picture/src/live/` | the layout, and each frame as a list of keyed sprites |
 //! | State | `crates/state/src/live/` | the commands, and the playhead between two events |
 //! | View | here | the DOM, in which a frame only moves sprites, and an event rewrites those that differ |
@@ -14,6 +14,7 @@
 
 mod canvas;
 mod commentary;
+mod composed;
 mod gesture;
 mod guide;
 mod menu;
@@ -21,17 +22,19 @@ mod toolbar;
 mod transport;
 mod visibility;
 
-use super::context::{AppContext, AppProps};
+use super::context::{AppContext, Dialog};
 use super::environment;
 use super::faults::targets::FLOW_ID;
 use super::resize::ResizeListener;
-use canvas::Canvas;
+use canvas::{Canvas, Shown};
+pub use composed::{COMPOSED_ID, estimated_height};
+use faultline_figure::composition::{ControlKind, Try};
 use faultline_figure::live::{Guide, Input};
 use faultline_picture::live::Key;
 use faultline_scenario::link::Picture;
 use faultline_sim::trace::NodeId;
 use faultline_state::Action;
-use faultline_state::live::{Command, Playback, words};
+use faultline_state::live::{Command, Playback, Tools, words};
 use gesture::{Gesture, Press};
 use gloo::render::{AnimationFrame, request_animation_frame};
 use menu::Menu;
@@ -50,9 +53,56 @@ thread_local! {
     static LEFT_TRY: Cell<Option<Guide>> = const { Cell::new(None) };
 }
 
+/// Where Live is shown, which decides what it has besides its picture.
+#[derive(Clone, PartialEq)]
+pub enum Look {
+    /// With all its controls.
+    Page,
+    /// The same in the editor, while a try is recorded.
+    Recording,
+    /// An embed with only what its author has listed.
+    Composed,
+    /// The same in the editor. A node that is moved gives the IDs in each lane.
+    Preview(Callback<Vec<Vec<String>>>),
+}
+
+impl Look {
+    fn is_composed(&self) -> bool {
+        matches!(self, Look::Composed | Look::Preview(_))
+    }
+}
+
+#[derive(PartialEq, Properties)]
+pub struct LiveProps {
+    pub app: AppContext,
+    #[prop_or(Look::Page)]
+    pub look: Look,
+}
+
+impl LiveProps {
+    /// Whether a node, a link or a message has a menu of faults.
+    fn takes_taps(&self) -> bool {
+        let is_listed = !self.look.is_composed() || self.app.state.player.run.composition().has(&ControlKind::Tap);
+        is_editable(&self.app) && is_listed
+    }
+}
+
+/// Live on a page or in an embed. Only one can have the playhead, so it is empty while the editor shows its own.
+pub fn stage(app: &AppContext) -> Html {
+    let look = if app.state.is_composed_embed() { Look::Composed } else { Look::Page };
+    let key = u8::from(look.is_composed());
+    html! {
+        <div class="live-stage">
+            if app.dialog != Some(Dialog::FigureEditor) { <Live {key} app={app.clone()} {look} /> }
+        </div>
+    }
+}
+
 pub struct Live {
     playback: Playback,
     canvas: Canvas,
+    /// Of the run beside it, in a composed pair.
+    second_canvas: Canvas,
     transport: Transport,
     mode: Mode,
     press: Option<Press>,
@@ -63,6 +113,7 @@ pub struct Live {
     shows_events: bool,
     /// Whether the last render had a try's sentence and buttons.
     is_guided: bool,
+    is_pair: bool,
     /// The pending frame, and the time of the previous one while the clock runs.
     frame: Option<AnimationFrame>,
     previous_ms: Option<f64>,
@@ -90,7 +141,7 @@ pub enum Message {
     PickSide,
     Apply(Input),
     PlayOrPause,
-    /// Starts the sandbox's try with this index.
+    /// Starts the try with this index.
     StartTry(usize),
     /// Does what the current try asks for.
     Proceed,
@@ -103,6 +154,7 @@ pub enum Message {
 /// What the parts of the view are rendered from.
 struct Parts<'a> {
     app: &'a AppContext,
+    is_composed: bool,
     link: &'a Scope<Live>,
     playback: &'a Playback,
     mode: &'a Mode,
@@ -110,6 +162,15 @@ struct Parts<'a> {
 }
 
 impl Parts<'_> {
+    fn tries(&self) -> &[Try] {
+        let state = &self.app.state;
+        if self.is_composed && !state.frame.embedded {
+            state.player.run.composition().listed_tries()
+        } else {
+            state.tries()
+        }
+    }
+
     fn on_click(&self, message: Option<Message>) -> Callback<MouseEvent> {
         self.link.batch_callback(move |_| message.clone())
     }
@@ -122,20 +183,26 @@ fn is_editable(app: &AppContext) -> bool {
 
 impl Component for Live {
     type Message = Message;
-    type Properties = AppProps;
+    type Properties = LiveProps;
 
     fn create(context: &Context<Live>) -> Live {
         let state = &context.props().app.state;
-        let mut playback = Playback::new(&state.player);
-        if let Some(guide) = LEFT_TRY.take()
+        let look = &context.props().look;
+        let mut playback = Playback::with(if look.is_composed() { Tools::Listed } else { Tools::All }, &state.player);
+        if matches!(look, Look::Preview(_) | Look::Recording) {
+            playback.leave_try();
+        } else if let Some(guide) = LEFT_TRY.take()
             && state.picture == Some(Picture::Live)
         {
             playback.return_to(guide);
         }
 
+        playback.move_beside();
+
         Live {
             playback,
             canvas: Canvas::default(),
+            second_canvas: Canvas::default(),
             transport: Transport::default(),
             mode: Mode::Watching,
             press: None,
@@ -143,6 +210,7 @@ impl Component for Live {
             is_visible: true,
             shows_events: false,
             is_guided: false,
+            is_pair: false,
             frame: None,
             previous_ms: None,
             root: NodeRef::default(),
@@ -154,13 +222,14 @@ impl Component for Live {
         LEFT_TRY.set(self.playback.guide());
     }
 
-    fn changed(&mut self, context: &Context<Live>, before: &AppProps) -> bool {
+    fn changed(&mut self, context: &Context<Live>, before: &LiveProps) -> bool {
         let player = &context.props().app.state.player;
         if player.run != before.app.state.player.run {
             self.mode = Mode::Watching;
             self.press = None;
         }
         self.playback.follow(player);
+        self.playback.move_beside();
         true
     }
 
@@ -170,9 +239,9 @@ impl Component for Live {
             Message::Frame(now_ms) => {
                 let was_waiting = self.playback.waiting_at().is_some();
                 self.tick(context, now_ms);
-                return self.playback.waiting_at().is_some() != was_waiting;
+                return self.playback.move_beside() || self.playback.waiting_at().is_some() != was_waiting;
             }
-            Message::Resized => self.canvas.measure(),
+            Message::Resized => self.measure(context),
             Message::Visible(is_visible) => self.is_visible = is_visible,
             Message::Scrub(position_ms) => {
                 if let Some(action) = self.playback.seek(position_ms) {
@@ -202,28 +271,49 @@ impl Component for Live {
             Message::Dismiss => self.dismiss(),
             Message::Dispatch(action) => app.dispatcher.emit(action),
         }
+        self.playback.move_beside();
         true
     }
 
     fn view(&self, context: &Context<Live>) -> Html {
         let app = &context.props().app;
         let link = context.link();
-        let parts = Parts { app, link, playback: &self.playback, mode: &self.mode, shows_events: self.shows_events };
+        let is_composed = context.props().look.is_composed();
+        let parts = Parts {
+            app,
+            is_composed,
+            link,
+            playback: &self.playback,
+            mode: &self.mode,
+            shows_events: self.shows_events,
+        };
         let on_pointer = link.callback(|event| Message::Gesture(Gesture::Pointer(event)));
         let can_dismiss = !matches!(self.mode, Mode::Watching);
         let on_key = link.batch_callback(move |event| Gesture::of_key(&event, can_dismiss).map(Message::Gesture));
         let is_bare = app.state.frame.only.is_some();
 
+        let picture = html! {
+            <div id={FLOW_ID} class="live-picture" tabindex="0" role="group" aria-label={app.text(&words::PICTURE)}
+                data-event={app.state.player.cursor.to_string()}
+                onpointerdown={&on_pointer} onpointermove={self.press.as_ref().map(|_| on_pointer.clone())}
+                onpointerup={&on_pointer} onpointercancel={&on_pointer}
+                onclick={link.callback(|event| Message::Gesture(Gesture::Click(event)))}>
+                { self.canvas.view(self.press.as_ref().and_then(Press::line)) }
+            </div>
+        };
+        if is_composed {
+            return html! {
+                <div ref={&self.root} id={COMPOSED_ID} class="live-view composed" onkeydown={on_key}>
+                    { composed::view(&parts, [picture, self.second_canvas.view(None)], &self.transport) }
+                    if let Mode::Choosing(menu) = &self.mode { { menu.view(&parts) } }
+                </div>
+            };
+        }
+
         html! {
             <div ref={&self.root} class={classes!("live-view", is_editable(app).then_some("editable"), is_bare.then_some("picture-only"))} onkeydown={on_key}>
-                if !app.state.tries().is_empty() { { guide::tabs(&parts) } }
-                <div id={FLOW_ID} class="live-picture" tabindex="0" role="group" aria-label={app.text(&words::PICTURE)}
-                    data-event={app.state.player.cursor.to_string()}
-                    onpointerdown={&on_pointer} onpointermove={self.press.as_ref().map(|_| on_pointer.clone())}
-                    onpointerup={&on_pointer} onpointercancel={&on_pointer}
-                    onclick={link.callback(|event| Message::Gesture(Gesture::Click(event)))}>
-                    { self.canvas.view(self.press.as_ref().and_then(Press::line)) }
-                </div>
+                if !parts.tries().is_empty() && context.props().look == Look::Page { { guide::tabs(&parts) } }
+                { picture }
                 if let Some(index) = self.playback.current_try() {
                     { guide::view(&parts, index) }
                 } else if !is_bare {
@@ -249,12 +339,20 @@ impl Component for Live {
         }
 
         // The picture is lower beside the free controls. It must not be drawn at its old size first.
-        if std::mem::replace(&mut self.is_guided, self.playback.current_try().is_some()) != self.is_guided {
-            self.canvas.measure();
+        let has_changed =
+            std::mem::replace(&mut self.is_guided, self.playback.current_try().is_some()) != self.is_guided;
+        let is_pair = self.playback.beside().is_some();
+        let is_stale = context.props().look.is_composed()
+            && (!self.canvas.is_fitted_to(&context.props().app)
+                || std::mem::replace(&mut self.is_pair, is_pair) != is_pair);
+        if has_changed || is_stale {
+            self.measure(context);
         }
-        let app = &context.props().app;
-        self.canvas.follow(app, &self.playback, self.is_running(app));
+        self.follow(context);
         self.draw(context);
+        if let Some((node, by)) = self.press.as_ref().and_then(Press::dragged) {
+            self.canvas.drag(node, by);
+        }
         self.canvas.highlight(match &self.mode {
             Mode::Picking(side) => side.iter().copied().map(Key::Node).collect(),
             _ => Vec::from_iter(self.playback.waiting_at().and_then(|stop| stop.message).map(Key::Message)),
@@ -266,11 +364,47 @@ impl Component for Live {
 }
 
 impl Live {
-    fn is_running(&self, app: &AppContext) -> bool {
+    fn is_running(&self, context: &Context<Live>) -> bool {
+        let LiveProps { app, look } = context.props();
         let player = &app.state.player;
-        let is_watched =
-            self.is_visible && self.press.is_none() && matches!(self.mode, Mode::Watching) && !app.state.shares;
+        let is_covered = app.state.shares && *look == Look::Page;
+        let is_watched = self.is_visible && self.press.is_none() && matches!(self.mode, Mode::Watching) && !is_covered;
         player.playing && !player.behind && is_watched && !self.playback.is_idle(player)
+    }
+
+    /// A composed picture is as tall as it needs. Any other fills its room.
+    fn measure(&mut self, context: &Context<Live>) {
+        if context.props().look.is_composed() {
+            self.second_canvas.set_height(self.canvas.fit_height(&context.props().app));
+            self.second_canvas.measure();
+        }
+        self.canvas.measure();
+    }
+
+    fn follow(&mut self, context: &Context<Live>) {
+        let props @ LiveProps { app, look } = context.props();
+        let is_playing = self.is_running(context);
+        let own = Shown {
+            run: &app.state.player.run,
+            scene: &app.state.player.scene,
+            moment: self.playback.moment(),
+            outcome: self.playback.outcome(),
+            language: app.language(),
+            has_buttons: props.takes_taps() || matches!(look, Look::Preview(_)),
+        };
+        self.canvas.follow(own, is_playing);
+
+        if let Some(beside) = self.playback.beside().filter(|_| look.is_composed()) {
+            let other = Shown {
+                run: &beside.run,
+                scene: &beside.scene,
+                moment: &beside.moment,
+                outcome: None,
+                has_buttons: false,
+                ..own
+            };
+            self.second_canvas.follow(other, false);
+        }
     }
 
     fn tick(&mut self, context: &Context<Live>, now_ms: f64) {
@@ -278,13 +412,13 @@ impl Live {
         self.frame = None;
 
         let elapsed_ms = self.previous_ms.replace(now_ms).map_or(0.0, |previous| (now_ms - previous).min(FRAME_MS_MAX));
-        let action = if self.is_running(app) { self.playback.advance(&app.state.player, elapsed_ms) } else { None };
+        let action = if self.is_running(context) { self.playback.advance(&app.state.player, elapsed_ms) } else { None };
         match action {
             // The render that follows draws this frame.
             Some(action) => app.dispatcher.emit(action),
             None => {
                 if self.canvas.is_shot_due() {
-                    self.canvas.follow(app, &self.playback, self.is_running(app));
+                    self.follow(context);
                 }
                 self.draw(context);
             }
@@ -294,10 +428,13 @@ impl Live {
     /// Draws the current frame, and requests the next while the clock runs.
     fn draw(&mut self, context: &Context<Live>) {
         let app = &context.props().app;
-        self.canvas.draw(self.playback.drawn_micros(app.state.still), self.is_running(app));
+        self.canvas.draw(self.playback.drawn_micros(app.state.still), self.is_running(context));
+        if self.playback.beside().is_some() {
+            self.second_canvas.draw(self.playback.drawn_micros(app.state.still), self.is_running(context));
+        }
         self.transport.draw(app, &self.playback);
 
-        if !self.is_running(app) {
+        if !self.is_running(context) {
             self.frame = None;
             self.previous_ms = None;
             if let Some(action) = self.playback.catch_up(&app.state.player) {

@@ -34,12 +34,17 @@ pub(super) fn view(parts: &Parts) -> Html {
     let class = classes!("live-tools", matches!(parts.mode, Mode::Picking(_)).then_some("picking"));
     html! {
         <div {class} role="group" aria-label={parts.app.text(&words::OPERATIONS)}>
-            { for toolbar.tools.iter().enumerate().map(|(index, own)| tool(parts, index, own)) }
-            { button(parts, "recover".to_owned(), recovery, None) }
+            { own(parts) }
+            // An embed has no room for a button that cannot be pressed.
+            if recovery.1.is_some() || !parts.app.state.frame.embedded { { button(parts, "recover".to_owned(), recovery, None) } }
             { button(parts, "partition".to_owned(), partition, None) }
             { sandbox_link(parts.app) }
         </div>
     }
+}
+
+pub(super) fn own(parts: &Parts) -> Html {
+    parts.playback.toolbar().tools.iter().enumerate().map(|(index, own)| tool(parts, index, own)).collect()
 }
 
 fn offer(choice: &Choice) -> (Text, Option<Message>) {

@@ -1,7 +1,7 @@
 //! Live's playback controls: play, the scrubber with the clock, speed, undo, start over and the list of events.
 
 use super::{Message, Parts, is_editable};
-use crate::ui::context::AppContext;
+use crate::ui::context::{AppContext, Dialog};
 use crate::ui::embedding::full_page_link;
 use crate::ui::icon::{self, icon};
 use crate::ui::player::picture_switch::picture_switch;
@@ -27,26 +27,38 @@ pub(super) struct Transport {
 }
 
 impl Transport {
-    pub fn view(&self, parts: &Parts) -> Html {
-        let app = parts.app;
-        let player = &app.state.player;
-        let (name, sign) = match parts.playback.toggle(player) {
+    /// Play and the scrubber alone, for a composed figure.
+    pub fn plain(&self, parts: &Parts) -> Html {
+        html! { <div class="live-transport" role="group" aria-label={parts.app.text(&words::TRANSPORT)}>{ self.playing(parts) }</div> }
+    }
+
+    fn playing(&self, parts: &Parts) -> Html {
+        let (name, sign) = match parts.playback.toggle(&parts.app.state.player) {
             Action::Pause => (words::PAUSE, icon::PAUSE),
             Action::Play => (words::AGAIN, icon::PLAY),
             _ => (words::PLAY, icon::PLAY),
         };
-        let is_free = parts.playback.current_try().is_none();
         let oninput = parts.link.callback(|event: InputEvent| {
             Message::Scrub(event.target_unchecked_into::<HtmlInputElement>().value_as_number() * STEP_MS)
         });
-
         html! {
-            <div class="live-transport" role="group" aria-label={app.text(&words::TRANSPORT)}>
+            <>
                 { button(parts, "play", name, sign, Some(Message::PlayOrPause)) }
                 <div>
-                    <input ref={&self.scrubber} id="scrubber" type="range" aria-label={app.text(&words::POSITION)} {oninput} />
+                    <input ref={&self.scrubber} id="scrubber" type="range" aria-label={parts.app.text(&words::POSITION)} {oninput} />
                     <time ref={&self.clock} />
                 </div>
+            </>
+        }
+    }
+
+    pub fn view(&self, parts: &Parts) -> Html {
+        let app = parts.app;
+        let player = &app.state.player;
+        let is_free = parts.playback.current_try().is_none();
+        html! {
+            <div class="live-transport" role="group" aria-label={app.text(&words::TRANSPORT)}>
+                { self.playing(parts) }
                 { speeds(app) }
                 if is_editable(app) && is_free {
                     { button(parts, "live-undo", words::UNDO, icon::UNDO, player.history.is_edited().then_some(Message::Dispatch(Action::Undo))) }
@@ -59,7 +71,7 @@ impl Transport {
                     </button>
                 }
                 // A sandbox has the switch in its header.
-                if !player.is_sandbox() { { picture_switch(app) } }
+                if !player.is_sandbox() && app.dialog != Some(Dialog::FigureEditor) { { picture_switch(app) } }
                 if app.state.frame.embedded { { full_page_link(app) } }
             </div>
         }

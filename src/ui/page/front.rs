@@ -18,7 +18,7 @@ use super::visited::Visited;
 use crate::ui::context::AppContext;
 use crate::ui::deferred::{Content, Deferred};
 use crate::ui::environment;
-use crate::ui::live::Live;
+use crate::ui::live;
 use faultline_header::{Entry, TOOLS, WAYS};
 use faultline_index::front as texts;
 use faultline_text::say;
@@ -62,7 +62,7 @@ fn live(app: &AppContext) -> Html {
     html! {
         <section class="live">
             <h2>{ app.text(&app.state.player.title()) }</h2>
-            <div class="live-stage"><Live app={app.clone()} /></div>
+            { live::stage(app) }
         </section>
     }
 }

@@ -18,16 +18,20 @@ pub struct ModalProps {
     /// Is told whether a pointer is down in it.
     #[prop_or_default]
     pub on_press: Callback<bool>,
+    /// Whether the run goes on playing, because the dialog shows it.
+    #[prop_or_default]
+    pub plays: bool,
     pub children: Html,
 }
 
 /// It is open while it is mounted.
 #[component]
-pub fn Modal(ModalProps { app, title, focus, on_press, children }: &ModalProps) -> Html {
+pub fn Modal(ModalProps { app, title, focus, on_press, plays, children }: &ModalProps) -> Html {
     let dialog = use_node_ref();
     use_effect_with(*focus, {
         let dialog = dialog.clone();
         let dispatcher = app.dispatcher.clone();
+        let plays = *plays;
         move |focus| {
             if let Some(dialog) = dialog.cast::<HtmlDialogElement>() {
                 // Fails only if the dialog is open already or out of the document.
@@ -35,7 +39,9 @@ pub fn Modal(ModalProps { app, title, focus, on_press, children }: &ModalProps) 
             }
             environment::focus(focus);
             // The default settings have already read whether the run was playing.
-            dispatcher.emit(Action::Pause);
+            if !plays {
+                dispatcher.emit(Action::Pause);
+            }
         }
     });
 

@@ -113,8 +113,7 @@ async fn render(request: &ExportRequest, language: Language, on_progress: Callba
         Reply::Carried(_) | Reply::History => return None,
     };
     let scale = match format {
-        Format::Link | Format::Png => PNG_SCALE,
-        Format::Gif => 1,
+        Format::Link | Format::Png | Format::Gif => PNG_SCALE,
         _ => return Some(export(request, language, &written, None)),
     };
     let Some(Bitmap { width, height, pixels }) = raster::svg(&written, scale).await else {
@@ -182,7 +181,7 @@ fn export(request: &ExportRequest, language: Language, made: &Uint8Array, size: 
     let text = match format {
         Format::Link => Some(request.share_url()),
         Format::Markdown => Some(snippet::markdown(request, language)),
-        Format::Embed => Some(snippet::element(request, language, size.unwrap_or_default())),
+        Format::Embed => Some(snippet::element(request, language, size)),
         _ => text,
     };
     let file = format.file().and_then(|(ending, media_type)| {

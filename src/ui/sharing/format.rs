@@ -155,8 +155,8 @@ impl Format {
                 "两倍尺寸，聊天软件、邮件和文档都能显示。",
             ),
             Format::Gif => Text::new(
-                "For chat and slides. Pauses briefly at each key step.",
-                "用于聊天和幻灯片，在每个关键步骤稍作停留。",
+                "Twice the size, and about 12 seconds. It opens on a frame that makes sense alone.",
+                "两倍尺寸，时长约 12 秒，第一帧单独看也能看懂。",
             ),
             Format::Mermaid => Text::new(
                 "A sequence diagram as text, for documents that render Mermaid.",

@@ -1,16 +1,22 @@
 //! The share dialog's list of formats. Each row has a button that copies or saves its default format, and expands to
 //! show its other formats, settings and a preview.
 
+use super::destination::DESTINATIONS;
 use super::export::{Export, ExportStatus, download};
-use super::format::{FORMAT_GROUPS, Format, FormatGroup};
+use super::format::{FORMAT_GROUPS, Format, FormatGroup, GROUPS_SHOWN};
 use super::job::{ExportJob, use_export};
 use super::settings::{Settings, has_code};
-use super::{COPIED, Copied, SettingsHandle, clipboard, code, copy_handler, copy_status, options, preview};
+use super::{COPIED, Copied, OTHERS_ID, SettingsHandle, clipboard, code, copy_handler, copy_status, options, preview};
 use crate::ui::context::AppContext;
+use crate::ui::environment;
+use faultline_scenario::link::Picture;
 use faultline_state::shared::Shared;
 use faultline_text::Text;
+use gloo::timers::callback::Timeout;
 use std::ops::Range;
 use yew::prelude::*;
+
+const OPENED_ID: &str = "opened-format";
 
 #[derive(Clone, Copy, PartialEq)]
 enum Intent {
@@ -101,6 +107,39 @@ fn deliver(export: &Shared<Export>, open: impl Fn() + 'static, copied: Copied, s
 }
 
 impl FormatList {
+    /// Each opens the row of the format that works there.
+    pub fn destinations(&self, app: &AppContext) -> Html {
+        let is_live = app.state.chosen_picture() == Picture::Live;
+        let buttons = DESTINATIONS.iter().map(|destination| {
+            let format = destination.format(is_live);
+            let (at, handle, state) = (self.at.clone(), self.handle.clone(), app.state.clone());
+            let onclick = move |_: MouseEvent| {
+                let Settings { from_here, reveals, includes_code, .. } = *handle;
+                let mut settings = Settings { format, from_here, reveals, includes_code, ..Settings::new(&state) };
+                settings.image.width_px = Some(destination.width_px);
+                settings.repeats = format == Format::Gif;
+                handle.set(settings);
+
+                let line = FORMAT_GROUPS.iter().position(|line| line.formats.contains(&format));
+                let number = at.map_or(0, |at| at.number.wrapping_add(1));
+                at.set(line.map(|line| Click { line, intent: Intent::Open, number }));
+                if let Some(others) = environment::element(OTHERS_ID).filter(|_| line >= Some(GROUPS_SHOWN)) {
+                    drop(others.set_attribute("open", ""));
+                }
+                Timeout::new(0, || environment::focus(OPENED_ID)).forget();
+            };
+            html! { <button class="button" id={format!("to-{}", destination.key)} {onclick}>{ app.text(&destination.name) }</button> }
+        });
+
+        let question = app.text(&Text::new("Where is it going?", "要发到哪里？"));
+        html! {
+            <div class="destinations" role="group" aria-label={question.clone()}>
+                <span class="small muted" aria-hidden="true">{ question }</span>
+                <>{ for buttons }</>
+            </div>
+        }
+    }
+
     /// The rows at these positions.
     pub fn draw(&self, app: &AppContext, rows: Range<usize>) -> Html {
         let has_database = app.state.player.run.scenario.protocol.source().is_some_and(|source| source.has_database());
@@ -159,7 +198,7 @@ impl FormatList {
         let request = self.handle.request(&app.state);
         let format = self.handle.format;
         html! {
-            <div class="form">
+            <div class="form" id={OPENED_ID} tabindex="-1">
                 if line.formats.len() > 1 {
                     <p class="kinds" role="group" aria-label={app.text(&line.name)}>
                         { for line.formats.iter().map(|format| self.kind(app, *format)) }

@@ -2,6 +2,7 @@
 
 pub mod clipboard;
 pub mod code;
+mod destination;
 pub mod dialog;
 pub mod export;
 pub mod exporter;
@@ -31,6 +32,7 @@ use outputs::use_outputs;
 use settings::{ExportRequest, Settings};
 use yew::prelude::*;
 
+const OTHERS_ID: &str = "more-formats";
 const COPY_ID: &str = "copy";
 
 type SettingsHandle = UseStateHandle<Settings>;
@@ -58,6 +60,7 @@ pub fn Sharing(AppProps { app }: &AppProps) -> Html {
             { outputs.for_link() }
             { code::notice(app, &handle) }
             { from_here(app, &handle) }
+            { format_list.destinations(app) }
             <ul class="formats">{ format_list.draw(app, 0..GROUPS_SHOWN) }</ul>
             { others(app, &format_list, talk) }
         </Modal>
@@ -93,7 +96,7 @@ fn from_here(app: &AppContext, handle: &SettingsHandle) -> Html {
 
 fn others(app: &AppContext, format_list: &FormatList, talk: Html) -> Html {
     html! {
-        <details class="others">
+        <details class="others" id={OTHERS_ID}>
             <summary>{ app.text(&Text::new("More formats", "更多格式")) }</summary>
             <ul>{ format_list.draw(app, GROUPS_SHOWN..FORMAT_GROUPS.len()) }{ talk }</ul>
         </details>

@@ -21,8 +21,8 @@ use yew::prelude::*;
 const COPY_LINK: Text = Text::new("Copy link", "复制链接");
 const LONG_PRESS: Text = Text::new("Press and hold the picture to save it.", "长按图片即可保存。");
 
-/// X does not link a longer URL.
-const POSTED_LINK_MAX: usize = 4_096;
+/// The length of a message on Discord.
+const POSTED_LINK_MAX: usize = 2_000;
 
 /// The result of the last attempt to copy.
 #[derive(PartialEq)]
@@ -92,9 +92,9 @@ pub fn length_warning(app: &AppContext, url: &str) -> Option<Html> {
     let length = grouped(url.len() as u64);
     let most = grouped(POSTED_LINK_MAX as u64);
     let warning = say!(
-        "This link has {length} characters. X links only {most}, and chat apps may cut it off. Post the image, or link to a \
+        "This link has {length} characters. Chat apps may cut it off after {most}. Post the image, or link to a \
          page that embeds the run.",
-        "此链接有 {length} 个字符。X 最多识别 {most} 个，聊天软件也可能将其截断。建议改发图片，或把运行嵌入网页后分享网页地址。"
+        "此链接有 {length} 个字符。聊天软件可能只保留前 {most} 个。建议改发图片，或把运行嵌入网页后分享网页地址。"
     );
     Some(html! { <p class="small warning" id="long-link">{ app.text(&warning) }</p> })
 }
@@ -124,8 +124,13 @@ impl Outputs {
     }
 
     /// The same in the figure editor, where the embed and the text of the edits are one click away too.
-    pub fn for_figure(&self) -> Html {
+    pub fn for_figure(&self, for_embed: Callback<(), Shared<State>>) -> Html {
         let embed = |outputs: &Outputs, state: &State| {
+            // Only the element can be as tall as its content.
+            if faultline_state::resolved::of(state).is_composed() {
+                let settings = Settings { format: Format::Embed, ..outputs.settings.clone() };
+                return Some(snippet::element(&settings.request(state).ok()?, state.language, None));
+            }
             let settings = Settings { format: Format::Frame, ..outputs.settings.clone() };
             Some(snippet::frame(&settings.request(state).ok()?, state.language))
         };
@@ -135,7 +140,7 @@ impl Outputs {
             <>
                 <p class="acts">
                     { self.image_buttons() }
-                    { self.copy_button("button", "copy-embed", &Text::new("Copy embed", "复制嵌入代码"), embed) }
+                    { Outputs { now: for_embed, ..self.clone() }.copy_button("button", "copy-embed", &Text::new("Copy embed", "复制嵌入代码"), embed) }
                     { self.link_button("button") }
                     { self.copy_button("button", "copy-edits", &Text::new("Copy as text", "复制为文本"), edits) }
                 </p>

@@ -12,8 +12,10 @@ use wasm_bindgen_futures::JsFuture;
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement, HtmlImageElement, Url};
 use yew::Callback;
 
-/// The largest canvas that phones support.
-const PIXELS_MAX: u64 = 16_000_000;
+/// The largest canvas that phones support. A larger bitmap is painted in bands.
+const CANVAS_PIXELS_MAX: u32 = 16_000_000;
+/// The largest bitmap, for the sake of a phone's memory.
+const PIXELS_MAX: u64 = 48_000_000;
 
 /// The faces, and the rules that apply them (xtask/src/fonts.rs).
 const FONTS_FILE: &str = "image-fonts.css";
@@ -77,13 +79,21 @@ async fn paint(address: &str, width: u32, height: u32) -> Option<Bitmap> {
     JsFuture::from(image.decode()).await.ok()?;
     let canvas = gloo::utils::document().create_element("canvas").ok()?.dyn_into::<HtmlCanvasElement>().ok()?;
     canvas.set_width(width);
-    canvas.set_height(height);
+    let band = height.min(CANVAS_PIXELS_MAX / width.max(1)).max(1);
+    canvas.set_height(band);
     let context = canvas.get_context("2d").ok()??.dyn_into::<CanvasRenderingContext2d>().ok()?;
     let wide = f64::from(width);
-    let high = f64::from(height);
-    context.draw_image_with_html_image_element_and_dw_and_dh(&image, 0.0, 0.0, wide, high).ok()?;
-    let data = context.get_image_data(0.0, 0.0, wide, high).ok()?;
-    let pixels = Uint8Array::from(data.data().0.as_slice());
+
+    let pixels = Uint8Array::new_with_length(4 * width * height);
+    for top in (0..height).step_by(band as usize) {
+        context.clear_rect(0.0, 0.0, wide, band.into());
+        context
+            .draw_image_with_html_image_element_and_dw_and_dh(&image, 0.0, -f64::from(top), wide, height.into())
+            .ok()?;
+        let data = context.get_image_data(0.0, 0.0, wide, band.min(height - top).into()).ok()?;
+        // Through the module's memory, it would be copied twice, and that memory never shrinks.
+        pixels.set(&js_sys::Reflect::get(&data, &"data".into()).ok()?, 4 * width * top);
+    }
     Some(Bitmap { width, height, pixels })
 }
 

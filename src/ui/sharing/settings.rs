@@ -8,10 +8,12 @@ use crate::ui::views::Breakpoint;
 use faultline_export::carrier;
 use faultline_export::{ImageFrame, SMALL_PX, WIDTH_PX};
 use faultline_figure::ShownRun;
+use faultline_figure::live::Guide;
 use faultline_figure::subject::suited_to;
+use faultline_scenario::Scenario;
 use faultline_scenario::link::{self, Link, Picture, Range};
 use faultline_sim::time::Instant;
-use faultline_state::{Frame, Section, State, Theme, address};
+use faultline_state::{Frame, Section, State, Theme, address, resolved};
 use faultline_text::say;
 use faultline_text::{Language, Text};
 use std::cell::Cell;
@@ -153,6 +155,8 @@ impl Settings {
         }
         if !self.format.is_linked() {
             link = drawn.clone();
+        } else if let Some(first) = first_try(state).filter(|_| link.at.is_none() && link.play.is_none()) {
+            link = Link { scenario: first, digest: None, ..link };
         } else if let Some(lesson) =
             address::of_demonstration(state).filter(|_| link.at.is_none() && link.play.is_none())
         {
@@ -265,6 +269,13 @@ impl ExportRequest {
     pub fn title_in(&self, language: Language) -> &str {
         self.title.in_language(self.link.language.unwrap_or(language))
     }
+}
+
+/// A composed figure with tries is passed on as it opens, whichever of them its author has played last.
+fn first_try(state: &State) -> Option<Scenario> {
+    let run = &state.player.run;
+    let has_tries = resolved::of(state).is_composed() && !run.composition().listed_tries().is_empty();
+    Some(has_tries.then(|| Guide::start(run, 0))??.scenario)
 }
 
 fn name(state: &State) -> String {

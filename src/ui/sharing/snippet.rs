@@ -26,11 +26,12 @@ pub fn edits(request: &ExportRequest, state: &State) -> String {
     link.scenario.figure_edits = None;
 
     let figure = faultline_state::resolved::of(state).edits().unwrap_or_default();
-    text::block(&link.to_string(), &figure, state.language)
+    let description = state.player.run.stored_edits().map(|edits| edits.description.clone()).unwrap_or_default();
+    text::block(&link.to_string(), &figure, &description, state.language)
 }
 
-/// The `<fault-line>` element with its script, and a fallback image of the given size.
-pub fn element(request: &ExportRequest, language: Language, (width, height): (u32, u32)) -> String {
+/// The `<fault-line>` element with its script, and a fallback image if there is one.
+pub fn element(request: &ExportRequest, language: Language, image_size: Option<(u32, u32)>) -> String {
     let settings = &request.settings;
     // The element's attributes carry these settings, so the link omits them.
     let bare = Link { play: None, theme: None, language: None, view: Vec::new(), ..request.link.clone() };
@@ -73,10 +74,11 @@ pub fn element(request: &ExportRequest, language: Language, (width, height): (u3
     let text = escaped_attribute(request.title_in(language));
     let picture = escaped_attribute(&request.name);
     // The image shows the ending.
-    let fallback = if request.reveals() {
-        text
-    } else {
-        format!("<img src=\"{picture}.svg\" width=\"{width}\" height=\"{height}\" alt=\"{text}\">")
+    let fallback = match image_size.filter(|_| !request.reveals()) {
+        Some((width, height)) => {
+            format!("<img src=\"{picture}.svg\" width=\"{width}\" height=\"{height}\" alt=\"{text}\">")
+        }
+        None => text,
     };
     format!(
         "<script src=\"{script}\" defer></script>\n\

@@ -48,6 +48,9 @@ pub fn document(links: &Links, article: &Article, navigation: &Navigation, asset
                     @if links.page.file != links.page.readme() { (title) " · " }
                     (say("Faultline manual", "Faultline 手册"))
                 }
+                meta property="og:title" content=(title);
+                meta property="og:site_name" content=(say("Faultline manual", "Faultline 手册"));
+                meta name="twitter:card" content="summary";
                 link rel="icon" href=(links.in_site(&assets.icon)) type="image/svg+xml";
                 link rel="stylesheet" href=(links.in_site(&assets.style_sheet));
                 link rel="stylesheet" href=(links.in_site("manual.css"));

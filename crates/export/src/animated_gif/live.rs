@@ -15,29 +15,33 @@ pub(super) fn palette(pixels: &[u8], background: Colour) -> Palette {
     Palette::of(&blended, &[background, UNCHANGED.1])
 }
 
+/// The sheet's pixels, and how many of them it has for each of its own in one direction.
+type Bitmap<'a> = (&'a [u8], usize);
+
 /// A frame as RGBA pixels.
-pub(super) fn compose(sheet: &Sheet, pixels: &[u8], frame: usize, [red, green, blue]: Colour) -> Vec<u8> {
-    let mut canvas = [red, green, blue, u8::MAX].repeat(sheet.frame_size.0 * sheet.frame_size.1);
+pub(super) fn compose(sheet: &Sheet, bitmap: Bitmap, frame: usize, [red, green, blue]: Colour) -> Vec<u8> {
+    let mut canvas = [red, green, blue, u8::MAX].repeat(sheet.frame_size.0 * sheet.frame_size.1 * bitmap.1 * bitmap.1);
     for placement in &sheet.frames[frame] {
         if let Some(cell) = sheet.cells[placement.drawing] {
-            draw(&mut canvas, sheet, pixels, placement, cell);
+            draw(&mut canvas, sheet, bitmap, placement, cell);
         }
     }
     canvas
 }
 
-fn draw(canvas: &mut [u8], sheet: &Sheet, pixels: &[u8], placement: &Placement, cell: Cell) {
-    let (width, height) = sheet.frame_size;
-    let corner = placement.at + cell.offset;
+fn draw(canvas: &mut [u8], sheet: &Sheet, (pixels, scale): Bitmap, placement: &Placement, cell: Cell) {
+    let [(width, height), source, size] =
+        [sheet.frame_size, cell.corner, cell.size].map(|(x, y)| (x * scale, y * scale));
+    let corner = (placement.at + cell.offset) * scale as f64;
     let left = corner.x.round() as isize;
     let top = corner.y.round() as isize;
 
-    for (row, line) in pixels.chunks_exact(4 * sheet.size.0).skip(cell.corner.1).take(cell.size.1).enumerate() {
+    for (row, line) in pixels.chunks_exact(4 * sheet.size.0 * scale).skip(source.1).take(size.1).enumerate() {
         let Some(y) = row.checked_add_signed(top).filter(|y| *y < height) else { continue };
-        let line = line.as_chunks::<4>().0.iter().skip(cell.corner.0).take(cell.size.0);
+        let line = line.as_chunks::<4>().0.iter().skip(source.0).take(size.0);
         for (column, pixel) in line.enumerate().filter(|(_, pixel)| pixel[3] > 0) {
             let Some(x) = column.checked_add_signed(left).filter(|x| *x < width) else { continue };
-            if placement.reveals(cell.offset + Point { x: column as f64, y: row as f64 }) {
+            if placement.reveals(cell.offset + Point { x: column as f64, y: row as f64 } * (scale as f64).recip()) {
                 let target = &mut canvas[4 * (y * width + x)..][..4];
                 target.copy_from_slice(&blend(pixel, target));
             }

@@ -53,10 +53,30 @@ fn the_playhead_advances_pauses_at_key_steps_and_ends_on_the_whole_run() {
 }
 
 #[test]
-fn a_gif_of_ten_key_steps_plays_in_under_twenty_five_seconds() {
-    for link in ["1/kafka-replication-isr-shrinks", "1/redis-lock-pause", "1/2pc-coordinator-dies"] {
-        let seconds = timeline(&gif_of(link).unwrap()).frames.last().unwrap().at_ms / 1_000.0;
-        assert!((5.0..25.0).contains(&seconds), "{link}: {seconds} s");
+fn a_gif_opens_on_its_ending_and_lasts_about_twelve_seconds() {
+    for link in ["1/kafka-replication-isr-shrinks", "1/redis-lock-pause", "1/2pc?orders=40&until=60s"] {
+        let schedule = gif_of(link).unwrap().schedule;
+        let hundredths: u16 = schedule.iter().map(|shown| shown.hundredths).sum();
+        assert!(
+            schedule.len() <= schedule::FRAMES_MAX && (1_000..=1_250).contains(&hundredths),
+            "{link}: {hundredths}"
+        );
+        assert_eq!(schedule[0].frame, schedule[schedule.len() - 1].frame, "{link}");
+        assert!(schedule[1..].is_sorted_by_key(|shown| shown.frame), "{link}");
+    }
+}
+
+#[test]
+fn a_gif_has_the_scale_of_its_bitmap() {
+    for picture in ["timeline", "steps", "live"] {
+        let (run, link) = crate::tests::made(&format!("1/2pc-all-yes?picture={picture}&play=-2ms"));
+        let gif = GifLayout::of(&Export::of_shown(&run, &link).unwrap()).unwrap();
+        let (width, height) = gif.frame_size();
+        let size = (2 * gif.width, 2 * gif.height);
+        let file = file(gif.cut(size.0, size.1, &vec![200; 4 * (size.0 * size.1) as usize], "", true).unwrap());
+
+        let reader = gif::DecodeOptions::new().read_info(&file[..]).unwrap();
+        assert_eq!((usize::from(reader.width()), usize::from(reader.height())), (2 * width, 2 * height), "{picture}");
     }
 }
 

@@ -45,5 +45,5 @@ fn an_election_is_a_small_animation_with_moving_messages_and_timers() {
 fn an_election_fits_in_a_gif() {
     let (run, link) = made(ELECTION);
     let gif = GifLayout::of(&Export::of_shown(&run, &link).unwrap()).unwrap();
-    assert!(gif.frames() > 100 && gif.sprite_sheet().contains("packet"));
+    assert!((100..=300).contains(&gif.frames()) && gif.sprite_sheet().contains("packet"));
 }

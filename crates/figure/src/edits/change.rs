@@ -1,6 +1,7 @@
 //! What one action in the editor does to a figure. A figure has at most one edit about each thing.
 
 use crate::ShownRun;
+use crate::composition::change::{self, Change};
 use crate::edits::{BESIDE, Runs, StoredEdits, VERDICT, single, verdicts_digest};
 use faultline_protocol::annotation::{Annotation, Figure, Name};
 use std::mem::discriminant;
@@ -14,17 +15,24 @@ pub enum FigureEdit {
     Unset(Annotation),
     /// Removes a claim that was written for another run.
     Discard(Annotation),
+    Compose(Change),
 }
 
 /// The edits of a link after changes to what a figure of these runs shows.
 pub fn stored_after(changes: &[FigureEdit], runs: Runs) -> StoredEdits {
     let mut stored = runs.own.stored_edits().cloned().unwrap_or_default();
     for change in changes {
-        if let FigureEdit::Discard(edit) = change {
-            stored.discard(edit);
+        match change {
+            FigureEdit::Discard(edit) => stored.discard(edit),
+            FigureEdit::Compose(change) => change::apply(&mut stored.description, change, runs.own),
+            _ => {}
         }
     }
-    stored.showing(&changed(Some(&stored.shown(runs)), changes), runs)
+    let mut stored = stored.showing(&changed(Some(&stored.shown(runs)), changes), runs);
+    if !stored.description.is_empty() {
+        stored.unbind_headings(runs.own);
+    }
+    stored
 }
 
 pub fn changed(figure: Option<&Figure>, changes: &[FigureEdit]) -> Figure {
@@ -54,7 +62,7 @@ pub fn row_described(edit: &Annotation) -> Option<Name> {
 
 /// Sets an edit. A caption remembers the verdict that it was written for, unless that is for a sandbox's user to decide.
 pub fn written(edit: Annotation, run: &ShownRun) -> Vec<FigureEdit> {
-    let has_digest = matches!(edit, Annotation::Caption(_)) && !run.scenario.values.is_sandbox();
+    let has_digest = matches!(edit, Annotation::Caption(_)) && !run.scenario.values.is_sandbox() && !run.is_composed();
     let mut changes = vec![FigureEdit::Set(edit)];
     if has_digest {
         changes.push(FigureEdit::Set(Annotation::RowDigest(VERDICT.into(), verdicts_digest(run))));

@@ -1,18 +1,20 @@
 //! A figure in a link: a version, a full stop, and its edits, packed like a program's source.
 //!
 //! Version 1 has one edit on each line: a letter and its fields, separated by tabs. A text is one field, or else two, in
-//! English and in Chinese. Version 2 adds a line that names a run, to which the claims after it are bound. Edits without
-//! such claims are written as version 1. **Links store both formats, so they must stay readable.**
+//! English and in Chinese. Version 2 adds a line that names a run, to which the claims after it are bound. Version 3 adds the lines of
+//! a [`Description`], which begin with a digit. Its plain lists follow the packed edits instead, so that a link shows them.
+//! Edits are written in the first version that has them. **Links store all these formats, so they must stay readable.**
 
 use super::run_id::RunId;
 use super::stored::{Claim, StoredEdits};
+use crate::composition::{Description, Entry};
 use faultline_link::packing::{pack, unpack};
 use faultline_protocol::annotation::{Annotation, Extra, Name, Names};
-use faultline_scenario::link::EDITS_BYTES_MAX;
+use faultline_scenario::link::{EDITS_BYTES_MAX, FIGURE_LISTS, is_list_letter};
 use faultline_text::{Text, say};
 use std::sync::Arc;
 
-const VERSIONS: [&str; 2] = ["1", "2"];
+const VERSIONS: [&str; 3] = ["1", "2", "3"];
 /// Begins the line that names a run.
 const RUN: &str = "@\t";
 /// Of that line. It does not count towards the limits, so that any figure can be bound to its run.
@@ -46,22 +48,54 @@ pub fn encode(edits: impl Into<StoredEdits>) -> Result<Option<Arc<str>>, Text> {
         lines.extend(claims.iter().filter_map(|claim| line(&claim.edit)));
     }
 
+    let mut description = edits.description;
+    let lists = take_plain_lists(&mut description);
+    for (depth, Entry { key, word, .. }) in description.walk() {
+        let word = word.as_ref().map(|word| format!("\t{}", cleaned(word))).unwrap_or_default();
+        lines.push(format!("{depth}{}{word}", cleaned(key)));
+    }
+
     let text = lines.join("\n");
     if is_too_large(&text) {
         return Err(too_many());
     }
     if lines.is_empty() {
-        return Ok(None);
+        return Ok((!lists.is_empty()).then(|| lists.into()));
     }
-    let version = VERSIONS[usize::from(!edits.claims.is_empty())];
-    Ok(Some(format!("{version}.{}", pack(&text)).into()))
+    let version = VERSIONS[if description.is_empty() { usize::from(!edits.claims.is_empty()) } else { 2 }];
+    Ok(Some(format!("{version}.{}{lists}", pack(&text)).into()))
+}
+
+/// Removes the lists that can be typed, and returns them as `;hide=c,b1`.
+fn take_plain_lists(description: &mut Description) -> String {
+    let is_plain = |word: &&str| !word.is_empty() && word.is_ascii() && word.chars().all(is_list_letter);
+    let mut lists = String::new();
+    for key in FIGURE_LISTS.map(|key| key.trim_start_matches("figure.")) {
+        let Some(list) = description.get(key).filter(|list| list.is_list()) else { continue };
+        let ids: Option<Vec<&str>> = list.entries.iter().map(|item| item.word.as_deref().filter(is_plain)).collect();
+        if let Some(ids) = ids {
+            lists += &format!(";{key}={}", ids.join(","));
+            description.remove(key);
+        }
+    }
+    lists
 }
 
 /// The error is a whole message for the reader of the link.
 pub fn decode(encoded: &str) -> Result<StoredEdits, Text> {
+    let mut pieces = encoded.split(';');
+    let packed = pieces.next().filter(|packed| !packed.is_empty() || encoded.is_empty());
+    let mut edits = packed.map_or_else(|| Ok(StoredEdits::default()), decode_packed)?;
+    for (key, ids) in pieces.filter_map(|list| list.split_once('=')) {
+        edits.description.put(Entry::of_words(key, ids.split(',').filter(|id| !id.is_empty())));
+    }
+    Ok(edits)
+}
+
+fn decode_packed(encoded: &str) -> Result<StoredEdits, Text> {
     let (version, packed) = encoded.split_once('.').ok_or(DAMAGED)?;
     if !VERSIONS.contains(&version) {
-        return Err(if version.parse::<u32>().is_ok_and(|version| version > 2) { NEWER } else { DAMAGED });
+        return Err(if version.parse::<u32>().is_ok_and(|version| version > 3) { NEWER } else { DAMAGED });
     }
     if encoded.len() > EDITS_BYTES_MAX {
         return Err(refused(too_many()));
@@ -86,7 +120,7 @@ fn read(text: &str) -> Option<StoredEdits> {
     let mut unbound = Vec::new();
     let mut claims = Vec::new();
     let mut run = None;
-    for line in text.split('\n') {
+    for line in text.split('\n').filter(|line| !is_described(line)) {
         if let Some(hashes) = line.strip_prefix(RUN) {
             let (inputs, steps) = hashes.split_once('\t')?;
             let [inputs, steps] = [inputs, steps].map(|hash| u32::from_str_radix(hash, 16).ok());
@@ -97,12 +131,27 @@ fn read(text: &str) -> Option<StoredEdits> {
             unbound.push(edit(line)?);
         }
     }
-    Some(StoredEdits { unbound: unbound.into_iter().collect(), claims })
+
+    let clean = |line: &str| line.split('\t').take(2).map(cleaned).collect::<Vec<_>>().join("\t");
+    let described: Vec<String> = text.split('\n').filter(|line| is_described(line)).map(clean).collect();
+    let description = Description::parse(described.iter().map(String::as_str))?;
+    Some(StoredEdits { unbound: unbound.into_iter().collect(), claims, description })
+}
+
+fn is_described(line: &str) -> bool {
+    line.starts_with(|letter: char| letter.is_ascii_digit())
 }
 
 fn check_all(edits: &StoredEdits) -> Result<(), Text> {
     let claims = edits.claims.iter().map(|claim| &claim.edit);
-    edits.unbound.annotations().iter().chain(claims).try_for_each(check)
+    edits.unbound.annotations().iter().chain(claims).try_for_each(check)?;
+
+    let mut words = edits.description.walk().into_iter().filter_map(|(_, entry)| entry.word.as_ref());
+    if words.any(|word| word.chars().count() > TEXT_MAX) { Err(too_long()) } else { Ok(()) }
+}
+
+fn too_long() -> Text {
+    say!("A text can have at most {TEXT_MAX} characters", "每段文字最多 {TEXT_MAX} 个字符")
 }
 
 fn refused(why: Text) -> Text {
@@ -114,9 +163,9 @@ fn is_too_large(text: &str) -> bool {
     edits.join("\n").len() > BYTES_MAX || edits.into_iter().map(edit_count).sum::<usize>() > EDITS_MAX
 }
 
-/// Each name in a list of rows is an edit.
+/// Each name in a list of rows is an edit. A description has only the limit on bytes.
 fn edit_count(line: &str) -> usize {
-    if line.starts_with(['k', 'o']) { line.matches('\t').count() } else { 1 }
+    if line.starts_with(['k', 'o']) { line.matches('\t').count() } else { usize::from(!is_described(line)) }
 }
 
 fn too_many() -> Text {
@@ -138,7 +187,7 @@ pub fn check(edit: &Annotation) -> Result<(), Text> {
     if [&text.en, &text.zh].iter().all(|words| words.chars().count() <= most) {
         Ok(())
     } else if most == TEXT_MAX {
-        Err(say!("A text can have at most {most} characters", "每段文字最多 {most} 个字符"))
+        Err(too_long())
     } else {
         Err(say!("A node's name can have at most {most} characters", "节点名称最多 {most} 个字符"))
     }
@@ -193,7 +242,7 @@ fn edit(line: &str) -> Option<Annotation> {
     let fields: Vec<String> = line.split('\t').map(cleaned).collect();
     let (letter, fields) = fields.split_first()?;
     Some(match (letter.as_str(), fields) {
-        ("t", words) => Annotation::Title(filled(words)?),
+        ("t", words) => Annotation::Title(text(words)?),
         ("u", words) => Annotation::Caption(text(words)?),
         ("r", [node, words @ ..]) => Annotation::Rename(name(node), filled(words)?),
         ("l", [row, words @ ..]) => Annotation::Label(name(row), filled(words)?),

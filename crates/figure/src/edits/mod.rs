@@ -20,11 +20,12 @@ pub(crate) use edit::{of_other_run, row_of};
 pub use stored::{Runs, StoredEdits};
 
 use crate::ShownRun;
+use crate::composition::Problem;
 use crate::naming::Naming;
 use crate::story::Story;
 use faultline_protocol::annotation::{Annotation, Figure};
-use faultline_text::Text;
-use std::sync::Arc;
+use faultline_text::{Text, say};
+use std::sync::{Arc, OnceLock};
 
 /// Begins the name of a row of the other run in a pair.
 pub const BESIDE: &str = "beside: ";
@@ -55,6 +56,8 @@ pub(crate) struct Edited {
     stored: Result<StoredEdits, Text>,
     /// What it shows of them when it is alone.
     figure: Option<Figure>,
+    /// Why its description does not apply.
+    problem: Option<Problem>,
     naming: Option<Arc<Naming>>,
 }
 
@@ -88,9 +91,16 @@ impl ShownRun {
         Some(self.stored_edits()?.shown(Runs { own: self, other }))
     }
 
-    /// Why the edits in its link cannot be read.
-    pub fn figure_error(&self) -> Option<&Text> {
-        self.edited.as_ref()?.stored.as_ref().err()
+    /// Why the edits in its link cannot be read, or why it is not composed as they say.
+    pub fn figure_error(&self) -> Option<Text> {
+        if let Some(Problem { text, .. }) = self.description_problem() {
+            return Some(say!("This figure cannot be composed. {text}.", "无法按描述组合这张图。{}。", text.zh));
+        }
+        self.edited.as_ref()?.stored.as_ref().err().cloned()
+    }
+
+    pub fn description_problem(&self) -> Option<&Problem> {
+        self.edited.as_ref()?.problem.as_ref()
     }
 
     pub fn edited_title(&self) -> Option<&Text> {
@@ -125,6 +135,7 @@ impl ShownRun {
             story: self.story.clone(),
             outline: self.outline.clone(),
             naming: self.naming.clone(),
+            composition: self.composition.clone(),
             ..self.bare_copy()
         }
     }
@@ -154,6 +165,14 @@ fn edit(unedited: Arc<ShownRun>, encoded: Arc<str>) -> ShownRun {
         run.run.verdicts = naming.bare().verdicts.clone();
     }
 
-    let edited = Edited { unedited, stored, figure, naming };
+    let own = unedited.composition();
+    let description = stored.as_ref().ok().map(|stored| &stored.description).filter(|it| !it.is_empty());
+    let (composition, problem) = match description.map(|description| own.described(description, &run.scenario)) {
+        Some(Ok(described)) => (Arc::new(described), None),
+        other => (own.clone(), other.and_then(Result::err)),
+    };
+    run.composition = OnceLock::from(composition);
+
+    let edited = Edited { unedited, stored, figure, problem, naming };
     ShownRun { edited: Some(Box::new(edited)), ..run }
 }

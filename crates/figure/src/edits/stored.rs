@@ -8,6 +8,7 @@ use super::edit::{for_other_run, of_other_run};
 use super::run_id::RunId;
 use super::{VERDICT, single};
 use crate::ShownRun;
+use crate::composition::Description;
 use faultline_protocol::annotation::{Annotation, Figure};
 use std::mem::discriminant;
 
@@ -16,6 +17,8 @@ pub struct StoredEdits {
     /// They apply to the link's run, whichever that is. Version 1 and TOML have their claims here too.
     pub(super) unbound: Figure,
     pub(super) claims: Vec<Claim>,
+    /// Of Live. It is empty unless the figure is composed.
+    pub description: Description,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -40,15 +43,6 @@ impl<'a> Runs<'a> {
     fn ids(self) -> Vec<RunId> {
         [self.own].into_iter().chain(self.other).map(RunId::of).collect()
     }
-
-    /// A sandbox's title and caption are about whatever its user plays.
-    fn is_claim(self, edit: &Annotation) -> bool {
-        use Annotation::{Culprit, Fold, Label, Note, RowDigest};
-        if is_heading(edit) {
-            return !self.own.scenario.values.is_sandbox();
-        }
-        matches!(edit, Note(..) | Label(..) | Fold(..) | Culprit(_) | RowDigest(..))
-    }
 }
 
 /// A pair has only one of each, above both runs.
@@ -58,7 +52,7 @@ fn is_heading(edit: &Annotation) -> bool {
 
 impl From<&Figure> for StoredEdits {
     fn from(figure: &Figure) -> StoredEdits {
-        StoredEdits { unbound: figure.clone(), claims: Vec::new() }
+        StoredEdits { unbound: figure.clone(), ..StoredEdits::default() }
     }
 }
 
@@ -125,7 +119,7 @@ impl StoredEdits {
                 claims.push(Claim { run: claim.run, edit: of_other_run(&edit).unwrap_or(edit) });
             }
         }
-        StoredEdits { unbound: unbound.into_iter().collect(), claims }
+        StoredEdits { unbound: unbound.into_iter().collect(), claims, description: self.description.clone() }
     }
 
     /// Binds the claims that have no run yet to these runs.
@@ -139,7 +133,7 @@ impl StoredEdits {
                 None => (ids.first(), edit.clone()),
             };
             match run {
-                Some(run) if runs.is_claim(&edit) => self.claims.push(Claim { run: *run, edit: alone }),
+                Some(run) if self.is_claim(&edit, runs.own) => self.claims.push(Claim { run: *run, edit: alone }),
                 _ => unbound.push(edit),
             }
         }
@@ -149,9 +143,26 @@ impl StoredEdits {
         self
     }
 
+    /// The title and the caption of a sandbox or a composed figure are about whatever its reader plays.
+    fn is_claim(&self, edit: &Annotation, own: &ShownRun) -> bool {
+        use Annotation::{Culprit, Fold, Label, Note, RowDigest};
+        if is_heading(edit) {
+            return !own.scenario.values.is_sandbox() && self.description.is_empty();
+        }
+        matches!(edit, Note(..) | Label(..) | Fold(..) | Culprit(_) | RowDigest(..))
+    }
+
     /// Whether [`StoredEdits::bound`] has anything to do for a figure of this run.
     pub fn has_unbound_claims(&self, own: &ShownRun) -> bool {
-        self.unbound.annotations().iter().any(|edit| Runs::alone(own).is_claim(edit))
+        self.unbound.annotations().iter().any(|edit| self.is_claim(edit, own))
+    }
+
+    /// The title and the caption that this run shows stay, whatever the reader of a composed figure makes of the run.
+    pub(super) fn unbind_headings(&mut self, own: &ShownRun) {
+        let id = [RunId::of(own)];
+        let freed = self.claims.extract_if(.., |claim| is_heading(&claim.edit) && claim.run.position_in(&id).is_some());
+        self.unbound = freed.map(|claim| claim.edit).chain(self.unbound.annotations().iter().cloned()).collect();
+        self.remove_unused_digests();
     }
 
     /// Removes a claim, whichever run it was written for.

@@ -1,5 +1,6 @@
 //! A figure's edits as TOML, with the keys of `annotations.toml`. The command line reads them.
 
+use crate::composition::{Description, Entry};
 use faultline_protocol::annotation::{Annotation, Figure};
 use faultline_text::{Language, Text};
 
@@ -7,8 +8,8 @@ use faultline_text::{Language, Text};
 pub const RUN: &str = "run";
 
 /// A Markdown block with the link of the unedited run. A text that is the same in both languages is written as `language`.
-pub fn block(link: &str, figure: &Figure, language: Language) -> String {
-    let lines = format!("{RUN} = {}\n{}", quoted(link), write(figure, language));
+pub fn block(link: &str, figure: &Figure, description: &Description, language: Language) -> String {
+    let lines = format!("{RUN} = {}\n{}{}", quoted(link), write(figure, language), described(description, ""));
     let longest = lines.split(|letter| letter != '`').map(str::len).max().unwrap_or_default();
     let fence = "`".repeat(3.max(longest + 1));
     format!("{fence}toml faultline\n{lines}{fence}\n")
@@ -51,6 +52,29 @@ pub fn write(figure: &Figure, language: Language) -> String {
         }
     }
     lines + &rows.concat()
+}
+
+/// Tries and their steps have headers, and so come last. `path` is that of the table, with its full stop.
+fn described(table: &Entry, path: &str) -> String {
+    let has_headers = |entry: &Entry| ["try", "step"].contains(&entry.key.as_str()) && !entry.is_empty();
+    let (tables, values): (Vec<&Entry>, Vec<&Entry>) = table.entries.iter().partition(|entry| has_headers(entry));
+
+    let mut lines: String = values.iter().map(|entry| format!("{} = {}\n", key(&entry.key), inline(entry))).collect();
+    for list in tables {
+        for item in &list.entries {
+            lines += &format!("\n[[{path}{}]]\n{}", list.key, described(item, &format!("{path}{}.", list.key)));
+        }
+    }
+    lines
+}
+
+fn inline(entry: &Entry) -> String {
+    let joined = |write: fn(&Entry) -> String| entry.entries.iter().map(write).collect::<Vec<_>>().join(", ");
+    match &entry.word {
+        Some(word) => quoted(word),
+        None if entry.is_list() => format!("[{}]", joined(inline)),
+        None => format!("{{ {} }}", joined(|entry| format!("{} = {}", key(&entry.key), inline(entry)))),
+    }
 }
 
 fn row(name: &str, key: &str, text: &Text, language: Language) -> String {

@@ -4,15 +4,13 @@ use super::active_faults;
 use super::input::{Input, NOW};
 use super::pace::idle_at;
 use crate::ShownRun;
-use faultline_protocol::sandbox::{Command, Control};
-use faultline_protocol::{CustomFault, ParameterKind};
+use crate::composition::{Button, Command, Control, ControlKind, Target};
+use faultline_protocol::{CustomFault, ParameterKind, Value};
 use faultline_scenario::notation::Notation;
-use faultline_scenario::window::outlasting;
 use faultline_scenario::words::span;
 use faultline_sim::driver::Driver;
 use faultline_sim::fault::{Fault, InjectionPoint};
 use faultline_sim::recorder::Silent;
-use faultline_sim::show::ConditionKind;
 use faultline_sim::time::{Instant, Span};
 use faultline_sim::trace::{EventIndex, MessageIndex, NodeId, Stretch, StretchKind};
 use faultline_text::{Text, say};
@@ -80,21 +78,24 @@ fn inject(name: Text, fault: Fault) -> Choice {
     Choice { name, input: Some(Input::Inject(fault)) }
 }
 
-/// An operation as a sandbox names it: `c1:write.2`.
+/// An operation as a description names it: `c1:write.2`.
 pub(super) fn operation(run: &ShownRun, text: &str) -> Option<Fault> {
     let notation = Notation::new(run.scenario.protocol, &run.topology);
     notation.fault(&format!("do={}", text.replacen(':', "@0us:", 1))).ok()
 }
 
 impl Controls<'_> {
-    /// A sandbox's controls, or a program's actions.
+    /// A sandbox's controls, or a program's actions. A program's page has a form for its parameters.
     pub fn toolbar(&self) -> Vec<Tool> {
-        let protocol = self.run.scenario.protocol;
-        match self.run.scenario.sandbox() {
-            Some(sandbox) => sandbox.controls.iter().filter_map(|control| self.tool(control)).collect(),
-            None if protocol.source().is_none() => Vec::new(),
-            None => protocol.custom_faults().iter().map(|action| self.action(action)).collect(),
-        }
+        let is_sandbox = self.run.scenario.values.is_sandbox();
+        let controls = self.run.unedited().composition().controls.iter();
+        let shown = controls.filter(|control| is_sandbox || !matches!(control.kind, ControlKind::Setting(..)));
+        shown.filter_map(|control| self.tool(control)).collect()
+    }
+
+    /// The controls of a composed figure that change its run.
+    pub fn listed(&self) -> Vec<Tool> {
+        self.run.composition().controls.iter().filter_map(|control| self.tool(control)).collect()
     }
 
     /// Restarts or resumes the node that has stopped last.
@@ -123,7 +124,7 @@ impl Controls<'_> {
         let pause = if self.is(node, &StretchKind::Paused) {
             Choice { name: Text::new("Resume", "恢复运行"), input: Some(Input::Resume(node)) }
         } else {
-            let lasting = self.outage();
+            let lasting = self.run.outage();
             let duration = span(lasting);
             inject(
                 say!("Pause for {duration}", "停顿 {duration}（如 GC）"),
@@ -171,7 +172,7 @@ impl Controls<'_> {
         if !sent.connected && !faults.contains(&drop) {
             choices.push(inject(Text::new("Drop", "丢弃"), drop));
         }
-        for by in [self.run.topology.base_latency.times(DELAY_LATENCIES), self.outage()] {
+        for by in [self.run.topology.base_latency.times(DELAY_LATENCIES), self.run.outage()] {
             let delay = span(by);
             choices.push(inject(say!("Delay by {delay}", "延迟 {delay}"), Fault::Delay { message, by }));
         }
@@ -184,7 +185,7 @@ impl Controls<'_> {
         let cut = Fault::Partition { groups, one_way: false, at: Instant::START, lasting: None };
 
         let [one, other] = ends;
-        let lasting = self.outage();
+        let lasting = self.run.outage();
         vec![
             inject(Text::new("Cut this link", "切断这条链路"), cut),
             self.slow_link(one, other, lasting),
@@ -201,37 +202,33 @@ impl Controls<'_> {
         inject(say!("Add {by} towards {name}, for {lasting}", "发往{name:#}的延迟增加 {by}，持续 {lasting}"), fault)
     }
 
-    fn tool(&self, control: &'static Control) -> Option<Tool> {
-        let choice = |(name, command): &(Text, Command)| Choice {
-            name: self.run.expand_mentions(name),
-            input: self.command(command),
+    fn tool(&self, control: &Control) -> Option<Tool> {
+        let name = self.run.expand_mentions(&control.name);
+        let choice = |button: &Button| Choice {
+            name: self.run.expand_mentions(&button.name),
+            input: self.command(&button.command),
         };
-        match control {
-            Control::Button(alternatives) => {
+        match &control.kind {
+            ControlKind::Button(alternatives) => {
                 let possible = alternatives.iter().map(choice).find(|choice| choice.input.is_some());
                 possible.or_else(|| alternatives.first().map(choice)).map(Tool::Button)
             }
-            Control::Menu(name, items) => {
-                Some(Tool::Menu(self.run.expand_mentions(name), items.iter().map(choice).collect()))
-            }
-            Control::Setting(name, key, values) => {
-                self.setting(name, key, values.iter().map(|it| (None, *it)).collect())
-            }
-            Control::NamedSetting(name, key, values) => {
-                self.setting(name, key, values.iter().map(|(name, value)| (Some(name), *value)).collect())
+            ControlKind::Menu(items) => Some(Tool::Menu(name, items.iter().map(choice).collect())),
+            ControlKind::Setting(key, values) => self.setting(name, key, values.clone()),
+            ControlKind::Seed => Some(Tool::Button(Choice { name, input: Some(Input::Reseed) })),
+            ControlKind::Recover => {
+                let input = self.recovery().or_else(|| self.heal()).and_then(|choice| choice.input);
+                Some(Tool::Button(Choice { name, input }))
             }
             _ => None,
         }
     }
 
     /// A setting that has no effect with the others has no choices.
-    fn setting(&self, name: &Text, key: &'static str, offered: Vec<(Option<&Text>, &str)>) -> Option<Tool> {
+    fn setting(&self, name: Text, key: &'static str, mut offered: Vec<(Option<Text>, Value)>) -> Option<Tool> {
         let protocol = self.run.scenario.protocol;
         let values = &self.run.scenario.values;
         let parameter = protocol.parameters().iter().find(|parameter| parameter.key == key)?;
-
-        let mut offered: Vec<_> =
-            offered.into_iter().filter_map(|(name, text)| Some((name, parameter.parse(text).ok()?))).collect();
 
         // A link can have any value.
         if let Some(current) = values.get(key)
@@ -245,26 +242,11 @@ impl Controls<'_> {
         }
 
         let choices = offered.into_iter().map(|(name, value)| Choice {
-            name: name.cloned().unwrap_or_else(|| parameter.named(value)),
+            name: name.unwrap_or_else(|| parameter.named(value)),
             input: (values.get(key) != Some(value)).then_some(Input::Set(key, value)),
         });
         let tool = if matches!(parameter.kind, ParameterKind::Choice(_)) { Tool::Select } else { Tool::Slider };
-        Some(tool(name.clone(), choices.collect()))
-    }
-
-    /// A menu of nodes if several have the action.
-    fn action(&self, action: &'static CustomFault) -> Tool {
-        let topology = &self.run.topology;
-        let nodes = (0..topology.nodes.len() as u8).map(NodeId).filter(|node| (action.applies)(*node, topology));
-        let choices: Vec<Choice> = nodes
-            .map(|node| Choice { name: topology.display_name(node), input: self.operation(node, action) })
-            .collect();
-
-        let name = action.name.clone();
-        match <[Choice; 1]>::try_from(choices) {
-            Ok([only]) => Tool::Button(Choice { name, ..only }),
-            Err(choices) => Tool::Menu(name, choices),
-        }
+        Some(tool(name, choices.collect()))
     }
 
     fn command(&self, command: &Command) -> Option<Input> {
@@ -272,11 +254,11 @@ impl Controls<'_> {
             Command::Do(operations) => {
                 operations.iter().filter_map(|text| operation(self.run, text)).find(|fault| self.accepts(fault))?
             }
-            Command::Crash(kind) => Fault::Crash { node: self.node_that(*kind)?, injection_point: NOW },
-            Command::Pause(kind) => {
-                Fault::Pause { node: self.node_that(*kind)?, injection_point: NOW, lasting: self.outage() }
+            Command::Crash(target) => Fault::Crash { node: self.node_of(target)?, injection_point: NOW },
+            Command::Pause(target) => {
+                Fault::Pause { node: self.node_of(target)?, injection_point: NOW, lasting: self.run.outage() }
             }
-            _ => return None,
+            Command::Isolate(target) => return Input::partition(self.run, &[self.node_of(target)?]),
         };
         Some(Input::Inject(fault))
     }
@@ -304,15 +286,16 @@ impl Controls<'_> {
         copy.events() > driver.events()
     }
 
-    fn outage(&self) -> Span {
-        self.run.scenario.sandbox().map_or_else(|| outlasting(&self.run.scenario), |sandbox| sandbox.outage)
-    }
-
-    fn node_that(&self, kind: ConditionKind) -> Option<NodeId> {
-        let having = self.stretches().filter(|it| matches!(&it.what, StretchKind::Condition(it) if it.kind == kind));
-        having
-            .map(|it| it.node)
-            .rfind(|node| !self.is(*node, &StretchKind::Down) && !self.is(*node, &StretchKind::Paused))
+    /// `None` unless it is running.
+    fn node_of(&self, target: &Target) -> Option<NodeId> {
+        let runs = |node: &NodeId| !self.is(*node, &StretchKind::Down) && !self.is(*node, &StretchKind::Paused);
+        match target {
+            Target::Node(id) => self.run.topology.named(id).filter(runs),
+            Target::Having(kind) => {
+                let has = |it: &&Stretch| matches!(&it.what, StretchKind::Condition(it) if it.kind == *kind);
+                self.stretches().filter(has).map(|it| it.node).rfind(runs)
+            }
+        }
     }
 
     fn is(&self, node: NodeId, what: &StretchKind) -> bool {

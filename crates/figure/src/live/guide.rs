@@ -1,26 +1,29 @@
-//! Leads the user through one of a sandbox's tries: where playback pauses, and what to do there.
+//! Leads the user through a try: where playback pauses, and what to do there.
 
 use super::controls::{Choice, operation};
 use super::input::{Input, NOW};
-use super::outcome::{Outcome, worst_moment};
+use super::outcome::{Outcome, first_violation, worst_moment};
 use super::pace::{Pace, idle_at};
 use crate::ShownRun;
-use faultline_protocol::sandbox::{Command, Control, Deed, Lesson, Sandbox, Try, TryKind, Wait};
+use crate::composition::{Command, Composition, ControlKind, Deed, Try, TryKind, Wait};
 use faultline_scenario::Scenario;
-use faultline_scenario::words::span;
+use faultline_scenario::notation::Notation;
+use faultline_scenario::words::{Words, span};
 use faultline_sim::fault::Fault;
 use faultline_sim::time::{Instant, Span};
-use faultline_sim::trace::{MessageIndex, NodeId};
+use faultline_sim::trace::{Message, MessageIndex, NodeId};
 use faultline_text::{Text, say};
+use std::sync::Arc;
+
+const NOT_AS_RECORDED: Text =
+    Text::new("This try no longer ends as it was recorded.", "这个实验的结果已与录制时不同。");
 
 /// A try in progress.
 #[derive(Clone)]
 pub struct Guide {
-    /// Among the sandbox's tries.
+    /// Among the composition's tries.
     pub index: usize,
-    sandbox: &'static Sandbox,
-    script: &'static Try,
-    lesson: Lesson,
+    composition: Arc<Composition>,
     /// How many steps are done, and when the last one was.
     done: usize,
     since: Instant,
@@ -36,7 +39,7 @@ pub struct Stop {
     /// The message that it has waited for.
     pub message: Option<MessageIndex>,
     /// The instruction, or the try's result, before [`ShownRun::expand_mentions`].
-    pub text: &'static Text,
+    pub text: Text,
     /// `None` at the result. The choice has no input if the user only looks.
     pub choice: Option<Choice>,
     /// Present at the result.
@@ -44,17 +47,30 @@ pub struct Stop {
 }
 
 impl Guide {
-    /// At the start of a try. It has the sandbox's own settings and the try's, whatever the user has chosen.
-    pub fn start(scenario: &Scenario, index: usize) -> Option<Guide> {
-        let sandbox = scenario.sandbox()?;
-        let script = sandbox.tries.get(index)?;
-        let lesson = *sandbox.lessons.get(index)?;
-
-        let mut scenario = scenario.origin?.scenario();
-        for (key, value) in scenario.parsed(script.settings) {
-            scenario.set(key, value);
+    /// At the start of a try. A sandbox's own has the sandbox's settings and the try's, whatever the user has chosen.
+    pub fn start(run: &ShownRun, index: usize) -> Option<Guide> {
+        let composition = run.composition().clone();
+        let mut scenario = if composition.has_own_tries() {
+            run.blank()
+        } else {
+            Scenario { figure_edits: run.scenario.figure_edits.clone(), ..run.scenario.origin?.scenario() }
+        };
+        for (key, value) in &composition.tries.get(index)?.settings {
+            scenario.set(key, *value);
         }
-        Some(Guide { index, sandbox, script, lesson, done: 0, since: scenario.warmed_up(), scenario })
+
+        let is_possible = scenario.protocol.conflict(&scenario.values).is_none();
+        is_possible.then(|| Guide { index, composition, done: 0, since: run.warmed_up(), scenario })
+    }
+
+    pub fn script(&self) -> &Try {
+        &self.composition.tries[self.index]
+    }
+
+    /// The same step, with the texts that its author has written since. `None` if the try is gone.
+    pub fn reworded(self, run: &ShownRun) -> Option<Guide> {
+        let composition = run.composition().clone();
+        (self.index < composition.tries.len()).then_some(Guide { composition, ..self })
     }
 
     /// Whether a run has just the inputs of this try. Its horizon may have moved.
@@ -62,12 +78,20 @@ impl Guide {
         (&self.scenario.values, &self.scenario.faults) == (&run.scenario.values, &run.scenario.faults)
     }
 
-    /// `None` while the message that it waits for is beyond the run's horizon.
+    /// `None` while the message that it waits for is beyond a sandbox's horizon.
     pub fn stop(&self, run: &ShownRun, pace: &Pace) -> Option<Stop> {
-        let step = self.script.steps.get(self.done);
-        let (at, message) = match step.map_or(self.script.ends, |step| step.wait) {
+        let is_whole = !run.scenario.values.is_sandbox() || idle_at(run).is_some();
+        let at = pace.instant_at(pace.length_ms());
+        let derailed = || Stop { at, message: None, text: NOT_AS_RECORDED, choice: None, outcome: None };
+        self.planned_stop(run, pace).or_else(|| is_whole.then(derailed))
+    }
+
+    fn planned_stop(&self, run: &ShownRun, pace: &Pace) -> Option<Stop> {
+        let script = self.script();
+        let step = script.steps.get(self.done);
+        let (mut at, message) = match step.map_or(&script.ends, |step| &step.wait) {
             Wait::For(span) => {
-                let mut at = self.since + span;
+                let mut at = self.since + *span;
                 if idle_at(run).is_some() {
                     let end = pace.instant_at(pace.length_ms()).max(self.since);
                     at = at.min(end);
@@ -78,23 +102,32 @@ impl Guide {
         };
 
         if let Some(step) = step {
-            let choice = Some(self.choice(run, step.deed, message)?);
-            return Some(Stop { at, message, text: &step.instruction, choice, outcome: None });
+            let choice = Some(self.choice(run, &step.deed, message)?);
+            return Some(Stop { at, message, text: step.instruction.clone(), choice, outcome: None });
         }
 
-        let seeks_worst = self.lesson.kind == TryKind::Break && message.is_none();
-        let at = if seeks_worst { worst_moment(run, self.lesson, self.since, at).unwrap_or(at) } else { at };
-        Some(Stop { at, message, text: &self.script.result, choice: None, outcome: Outcome::of(run, self.lesson, at) })
+        if script.kind == TryKind::Break && message.is_none() {
+            at = worst_moment(run, script, self.since, at).unwrap_or(at);
+        }
+        // No test has checked an author's try, which must not pass just because it ends early.
+        if self.composition.has_own_tries() {
+            at = at.max(first_violation(run, script).unwrap_or(at));
+        }
+
+        let outcome = Outcome::of(run, script, at);
+        let is_as_recorded = outcome.as_ref().is_some_and(|outcome| outcome.is_as_recorded);
+        let text = if is_as_recorded { script.result.clone() } else { NOT_AS_RECORDED };
+        Some(Stop { at, message, text, choice: None, outcome })
     }
 
     /// Whether its steps follow each other without the user.
     pub fn plays_by_itself(&self) -> bool {
-        self.lesson.kind == TryKind::Work
+        self.script().kind == TryKind::Work
     }
 
     /// The instruction of the latest step that is done.
-    pub fn latest_instruction(&self) -> Option<&'static Text> {
-        Some(&self.script.steps.get(self.done.checked_sub(1)?)?.instruction)
+    pub fn latest_instruction(&self) -> Option<&Text> {
+        Some(&self.script().steps.get(self.done.checked_sub(1)?)?.instruction)
     }
 
     /// After the user has done what a stop asks for.
@@ -107,28 +140,26 @@ impl Guide {
             }
             None => (self.scenario.clone(), stop.at),
         };
-        Guide { done: self.done + 1, since, scenario, ..*self }
+        Guide { done: self.done + 1, since, scenario, index: self.index, composition: self.composition.clone() }
     }
 
     /// The next such message that no fault has hit, and when it is halfway.
-    fn awaited(&self, run: &ShownRun, [from, kind, to]: [&str; 3]) -> Option<(Instant, MessageIndex)> {
+    fn awaited(&self, run: &ShownRun, [from, kind, to]: &[String; 3]) -> Option<(Instant, MessageIndex)> {
         for (message, index) in run.trace.messages.iter().zip(0..) {
             let name = message.name;
             let is_awaited = [run.topology.name(name.from), name.kind, run.topology.name(name.to)] == [from, kind, to]
                 && message.due > self.since
                 && run.scenario.faults.iter().all(|fault| fault.message() != Some(name));
             if is_awaited {
-                let sent = run.trace.steps[message.sent as usize].at;
-                let halfway = sent + Span::micros(message.due.since(sent).as_micros() / 2);
-                return Some((halfway.max(self.since), index));
+                return Some((halfway(run, message).max(self.since), index));
             }
         }
         None
     }
 
-    fn choice(&self, run: &ShownRun, deed: Deed, message: Option<MessageIndex>) -> Option<Choice> {
+    fn choice(&self, run: &ShownRun, deed: &Deed, message: Option<MessageIndex>) -> Option<Choice> {
         let message = message.map(|index| run.trace.message(index).name);
-        let lasting = self.sandbox.outage;
+        let lasting = run.outage();
         let outage = span(lasting);
 
         let (name, fault) = match deed {
@@ -143,7 +174,14 @@ impl Guide {
                     input: Some(Input::partition(run, &side)?),
                 });
             }
-            Deed::Do(text) => (run.expand_mentions(&self.button(text)?), operation(run, text)?),
+            Deed::Do(text) => {
+                let fault = operation(run, text)?;
+                (run.expand_mentions(&self.button(run, text).or_else(|| usual_name(run, &fault))?), fault)
+            }
+            Deed::Inject(text) => {
+                let fault = Notation::new(run.scenario.protocol, &run.topology).fault(text).ok()?;
+                (Words::new(run.scenario.protocol, &run.topology).fault(&fault), fault)
+            }
             Deed::Crash(id) => {
                 let (node, name) = named_node(run, id)?;
                 (say!("Crash {name}", "让{name:#}宕机"), Fault::Crash { node, injection_point: NOW })
@@ -152,8 +190,10 @@ impl Guide {
                 let (node, name) = named_node(run, id)?;
                 (say!("Restart {name}", "重启{name:#}"), Fault::Restart { node, injection_point: NOW })
             }
-            Deed::Pause(id) => {
+            Deed::Pause(id, own) => {
                 let (node, name) = named_node(run, id)?;
+                let lasting = own.unwrap_or(lasting);
+                let outage = span(lasting);
                 (
                     say!("Pause {name} for {outage}", "让{name:#}停顿 {outage}"),
                     Fault::Pause { node, injection_point: NOW, lasting },
@@ -167,25 +207,37 @@ impl Guide {
         Some(Choice { name, input: Some(Input::Inject(fault)) })
     }
 
-    /// The name of the toolbar's button for an operation, with its mentions unexpanded.
-    fn button(&self, operation: &str) -> Option<Text> {
-        self.sandbox.controls.iter().find_map(|control| match control {
-            Control::Button(buttons) => button_name(buttons, operation),
-            Control::Menu(menu, items) => {
-                button_name(items, operation).map(|item| say!("{menu} › {item}", "{} › {}", menu.zh, item.zh))
-            }
-            _ => None,
-        })
+    /// The name of the button for an operation, with its mentions unexpanded. An author's comes first.
+    fn button(&self, run: &ShownRun, operation: &str) -> Option<Text> {
+        for control in self.composition.controls.iter().chain(&run.unedited().composition().controls) {
+            let (ControlKind::Button(buttons) | ControlKind::Menu(buttons)) = &control.kind else { continue };
+            let does_it =
+                |command: &Command| matches!(command, Command::Do(all) if all.iter().any(|it| it == operation));
+            let Some(item) = buttons.iter().find(|it| does_it(&it.command)).map(|it| &it.name) else { continue };
+
+            let menu = &control.name;
+            let is_item = matches!(control.kind, ControlKind::Menu(_));
+            return Some(if is_item { say!("{menu} › {item}", "{} › {}", menu.zh, item.zh) } else { item.clone() });
+        }
+        None
     }
+}
+
+/// When a message is halfway, if nothing delays it.
+pub(crate) fn halfway(run: &ShownRun, message: &Message) -> Instant {
+    let sent = run.trace.steps[message.sent as usize].at;
+    sent + Span::micros(message.due.since(sent).as_micros() / 2)
+}
+
+/// What the protocol calls an operation.
+fn usual_name(run: &ShownRun, operation: &Fault) -> Option<Text> {
+    let Fault::CustomFault { key, .. } = operation else { return None };
+    let protocol = run.scenario.protocol;
+    Some(protocol.operations().iter().chain(protocol.custom_faults()).find(|it| it.key == *key)?.name.clone())
 }
 
 /// The node with this name in links, and its name on screen.
 fn named_node(run: &ShownRun, id: &str) -> Option<(NodeId, Text)> {
     let node = run.topology.named(id)?;
     Some((node, run.topology.display_name(node)))
-}
-
-fn button_name(buttons: &[(Text, Command)], operation: &str) -> Option<Text> {
-    let (name, _) = buttons.iter().find(|(_, it)| matches!(it, Command::Do(all) if all.contains(&operation)))?;
-    Some(name.clone())
 }

@@ -1,6 +1,7 @@
 //! A sandbox keeps running: its horizon stays a few hundred events ahead of the playhead.
 
 use crate::ShownRun;
+use crate::composition::Composition;
 use crate::story;
 use faultline_scenario::Scenario;
 use faultline_scenario::run::IncrementalRun;
@@ -26,7 +27,7 @@ pub fn run_beyond(scenario: Scenario, now: Instant) -> ShownRun {
     }
     let planned = Instant::START + scenario.until;
 
-    let has_traffic = scenario.sandbox().is_some_and(|sandbox| sandbox.traffic.is_some());
+    let has_traffic = Composition::of(&scenario).traffic.is_some();
     let ahead = if has_traffic { EVENTS_AHEAD_UNDER_LOAD } else { EVENTS_AHEAD };
     let limits = Limits { events_max: 2 * story::EVENTS_MAX, ..Limits::default() };
     let mut run = IncrementalRun::new(Scenario { until: Span::micros(TIME_MAX_MICROS), ..scenario }, limits);

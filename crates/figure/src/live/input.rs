@@ -19,6 +19,8 @@ pub enum Input {
     Heal,
     /// Repeats everything so far with another value.
     Set(&'static str, Value),
+    /// The same with the next seed.
+    Reseed,
 }
 
 /// A scenario with an input, and the playhead just after that.
@@ -49,7 +51,7 @@ impl Input {
 
     /// Applies it at `now`. In a sandbox, any input but a setting replaces whatever the user had done later.
     pub fn apply(&self, run: &ShownRun, now: Instant) -> Applied {
-        let now = now.max(run.scenario.warmed_up() + Span::micros(1));
+        let now = now.max(run.warmed_up() + Span::micros(1));
         let event = run.trace.event_at(now);
         // A fault precedes the events of its instant, but the user has already seen these.
         let at = now.max(run.trace.event(event).at + Span::micros(1));
@@ -64,7 +66,7 @@ impl Input {
                 _ => {}
             }
         }
-        if scenario.values.is_sandbox() && !matches!(self, Input::Set(..)) {
+        if scenario.values.is_sandbox() && !matches!(self, Input::Set(..) | Input::Reseed) {
             discard_future(&mut scenario.faults, run, event, at);
         }
 
@@ -73,6 +75,7 @@ impl Input {
                 scenario.faults.push(fault.at_point(InjectionPoint::At(at)).unwrap_or_else(|| fault.clone()));
             }
             Input::Set(key, value) => scenario.set(key, *value),
+            Input::Reseed => scenario.seed = scenario.seed.wrapping_add(1),
             Input::Resume(_) | Input::Heal => {}
         }
         Applied { scenario, at }

@@ -10,20 +10,25 @@ mod input;
 mod moment;
 mod outcome;
 mod pace;
+mod played;
 mod sample;
 mod status;
 mod timers;
+mod twin;
 
 pub use captions::Caption;
 pub use controls::{Choice, Controls, Tool};
+pub(crate) use guide::halfway;
 pub use guide::{Guide, Stop};
 pub use input::{Applied, Input};
 pub use moment::{Flight, Moment, Observer};
 pub use outcome::{Grade, Outcome};
 pub use pace::Pace;
+pub use played::Played;
 pub use sample::{sample, variants};
 pub use status::{Status, violations};
 pub use timers::Countdown;
+pub use twin::Twin;
 
 use crate::ShownRun;
 use faultline_sim::fault::Fault;

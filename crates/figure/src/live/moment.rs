@@ -42,6 +42,19 @@ pub struct Moment {
     pub captions: Vec<Caption>,
 }
 
+impl Moment {
+    /// Without the messages to and from these nodes.
+    #[must_use]
+    pub fn without(&self, run: &ShownRun, nodes: &[NodeId]) -> Moment {
+        let mut moment = self.clone();
+        moment.flights.retain(|flight| {
+            let name = run.trace.message(flight.message).name;
+            !nodes.contains(&name.from) && !nodes.contains(&name.to)
+        });
+        moment
+    }
+}
+
 /// Follows the playhead through one run. Moving forward costs only the events in between.
 #[derive(Default)]
 pub struct Observer {

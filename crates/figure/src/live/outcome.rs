@@ -1,15 +1,15 @@
-//! How a try ends: the state of its lesson's property, or the peak of its measure.
+//! How a try ends: the state of its property, or the peak of its measure.
 
 use super::status::violations;
 use crate::ShownRun;
+use crate::composition::{Try, TryKind};
 use crate::load::Load;
 use crate::ownership::Ownership;
 use faultline_check::{Property, PropertyKind, Verdict};
-use faultline_protocol::sandbox::{Lesson, TryKind};
 use faultline_scenario::run::PropertyVerdict;
 use faultline_sim::time::Instant;
 use faultline_sim::trace::NodeId;
-use faultline_text::Text;
+use faultline_text::{Text, say};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
@@ -25,16 +25,24 @@ pub enum Grade {
 pub struct Outcome {
     pub grade: Grade,
     pub headline: Text,
-    /// The property that fails: the lesson's own, or one that a fix leaves violated.
+    /// The property that fails: the try's own, or one that a fix leaves violated.
     pub failure: Option<&'static Property>,
     pub focus: Option<NodeId>,
+    /// Whether that is what the try's author has seen, as far as the try says.
+    pub is_as_recorded: bool,
 }
 
 impl Outcome {
-    /// `None` if the run does not check the lesson's property.
-    pub(super) fn of(run: &ShownRun, lesson: Lesson, now: Instant) -> Option<Outcome> {
+    /// A fix leads with what it has saved, and gives what still fails second.
+    pub fn caveat(&self) -> Option<Text> {
+        let broken = &self.failure.filter(|_| self.grade == Grade::Good)?.text.broken;
+        Some(say!("Still: {broken}", "仍然存在：{}", broken.zh))
+    }
+
+    /// `None` if the run does not check the try's property.
+    pub(super) fn of(run: &ShownRun, script: &Try, now: Instant) -> Option<Outcome> {
         let event = run.trace.event_at(now);
-        let (holds, headline, property) = match lesson.property {
+        let (holds, headline, property) = match script.property {
             Some(id) => {
                 let result = verdict(run, id)?;
                 let says = &result.property.text;
@@ -48,26 +56,42 @@ impl Outcome {
             }
         };
 
-        let (grade, failure) = match lesson.kind {
-            TryKind::Fix if holds => {
+        let (grade, failure) = match script.kind {
+            kind if holds && (kind == TryKind::Fix || run.composition().has_own_tries()) => {
                 (Grade::Good, violations(run).find(|(at, _)| *at <= event).map(|(_, property)| property))
             }
             _ if holds => (Grade::Good, None),
             TryKind::Other => (Grade::TradeOff, property),
             _ => (Grade::Bad, property),
         };
-        Some(Outcome { grade, headline, failure, focus: lesson.focus.and_then(|id| run.topology.named(id)) })
+        let has_held = match script.kind {
+            TryKind::Other => script.fails.as_ref().zip(script.property).map(|(fails, id)| !fails.contains(&id)),
+            kind => Some(kind != TryKind::Break),
+        };
+        let is_as_recorded = has_held.is_none_or(|has_held| has_held == holds);
+        Some(Outcome {
+            grade,
+            headline,
+            failure,
+            is_as_recorded,
+            focus: script.focus.as_ref().and_then(|id| run.topology.named(id)),
+        })
     }
 }
 
-/// The peak of a sandbox's measure, or else the violation of the lesson's property. A wait that never ends has none.
-pub(super) fn worst_moment(run: &ShownRun, lesson: Lesson, from: Instant, to: Instant) -> Option<Instant> {
+/// The peak of a sandbox's measure, or else the violation of the try's property. A wait that never ends has none.
+pub(super) fn worst_moment(run: &ShownRun, script: &Try, from: Instant, to: Instant) -> Option<Instant> {
     if let Some(load) = load(run) {
         return load.worst_moment(from, to);
     }
 
-    let (event, _) = violations(run).find(|(_, property)| Some(property.id) == lesson.property)?;
-    Some(run.trace.event(event).at).filter(|at| (from..=to).contains(at))
+    first_violation(run, script).filter(|at| (from..=to).contains(at))
+}
+
+/// Of the try's property.
+pub(super) fn first_violation(run: &ShownRun, script: &Try) -> Option<Instant> {
+    let (event, _) = violations(run).find(|(_, property)| Some(property.id) == script.property)?;
+    Some(run.trace.event(event).at)
 }
 
 fn verdict<'r>(run: &'r ShownRun, id: &str) -> Option<&'r PropertyVerdict> {

@@ -4,7 +4,7 @@
 use crate::ShownRun;
 use crate::story::hash;
 use faultline_protocol::card::FieldValue;
-use faultline_sim::sorted::SortedMap;
+use faultline_sim::sorted::{SortedMap, SortedSet};
 use faultline_sim::time::{Instant, Span};
 use faultline_sim::trace::{Ending, EventIndex, StepKind, Stretch, StretchKind, Trace};
 
@@ -81,6 +81,19 @@ impl Pace {
             pace.extend(last_expiry(run).max(idle_at), &mut flights, latency);
         }
         pace
+    }
+
+    /// One clock for two runs: each stretch takes as long as the slower of them needs.
+    #[must_use]
+    pub fn beside(&self, other: &Pace) -> Pace {
+        let instants: SortedSet<Instant> = self.knots.iter().chain(&other.knots).map(|knot| knot.at).collect();
+        let mut joint = Pace { knots: vec![self.knots[0]], last_novelty: self.last_novelty };
+        for &at in instants.iter().skip(1) {
+            let last = joint.last();
+            let [own_ms, other_ms] = [self, other].map(|pace| pace.position_of(at) - pace.position_of(last.at));
+            joint.knots.push(Knot { at, position_ms: last.position_ms + own_ms.max(other_ms), is_hurried: false });
+        }
+        joint
     }
 
     /// Under load the clock is steady, so that queues are seen to grow and drain at their real rates.
@@ -180,7 +193,7 @@ impl Pace {
 
 /// Where the clock comes to rest, unless a lease runs longer. `None` if something is still pending at the end of the run.
 pub(super) fn idle_at(run: &ShownRun) -> Option<Instant> {
-    let quiet_from = run.trace.end().max(run.scenario.warmed_up());
+    let quiet_from = run.trace.end().max(run.warmed_up());
     (run.ending == Ending::Quiescent).then(|| quiet_from + run.topology.base_latency.times(IDLE_LATENCIES))
 }
 

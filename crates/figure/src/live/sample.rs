@@ -1,9 +1,9 @@
-//! Short runs from which a sandbox is laid out, so that it looks the same whatever has been played in it.
+//! Short runs from which a sandbox or a composed figure is laid out, so that it looks the same whatever has been played in it.
 
 use super::controls::operation;
 use super::guide::Guide;
 use crate::ShownRun;
-use faultline_protocol::sandbox::{Command, Control};
+use crate::composition::Command;
 use faultline_scenario::Scenario;
 use faultline_sim::driver::Limits;
 use faultline_sim::fault::InjectionPoint;
@@ -15,13 +15,18 @@ const STARTUP_EVENTS: u32 = 24;
 /// The time between two buttons, in typical latencies.
 const SPACING_LATENCIES: u64 = 12;
 
-/// The first events of a sandbox under its own settings, and under those of each try. Empty outside a sandbox.
+/// The first events of a run under its own settings, and under those of each try. Empty without tries, outside a sandbox.
 pub fn variants(run: &ShownRun) -> Vec<ShownRun> {
-    let Some((sandbox, origin)) = run.scenario.sandbox().zip(run.scenario.origin) else { return Vec::new() };
-    let tries = (0..sandbox.tries.len()).filter_map(|index| Guide::start(&run.scenario, index));
+    let composition = run.composition();
+    let own = match run.scenario.origin {
+        Some(origin) if run.scenario.values.is_sandbox() && !run.is_composed() => Some(origin.scenario()),
+        _ => None,
+    };
+    let count = if run.is_composed() { composition.listed_tries().len() } else { composition.tries.len() };
+    let tries = (0..count).filter_map(|index| Guide::start(run, index));
 
     let mut variants: Vec<ShownRun> = Vec::new();
-    for scenario in [origin.scenario()].into_iter().chain(tries.map(|guide| guide.scenario)) {
+    for scenario in own.into_iter().chain(tries.map(|guide| guide.scenario)) {
         if variants.iter().all(|known| known.scenario.values != scenario.values) {
             variants.push(ShownRun::within(scenario, Limits { events_max: STARTUP_EVENTS, ..Limits::default() }));
         }
@@ -29,24 +34,22 @@ pub fn variants(run: &ShownRun) -> Vec<ShownRun> {
     variants
 }
 
-/// A run with each of a sandbox's buttons pressed, which shows which nodes talk. `None` outside a sandbox.
+/// A run with each button pressed, which shows which nodes talk. `None` if the run's own messages are all there is to go by.
 pub fn sample(run: &ShownRun) -> Option<ShownRun> {
     let scenario = &run.scenario;
-    let sandbox = scenario.sandbox()?;
-    let buttons = sandbox.controls.iter().flat_map(|control| match control {
-        Control::Button(buttons) | Control::Menu(_, buttons) => *buttons,
-        _ => &[],
-    });
-    let operations = buttons.filter_map(|(_, command)| match command {
-        Command::Do([first, ..]) => operation(run, first),
+    if !scenario.values.is_sandbox() && !run.is_composed() && scenario.own_source().is_none() {
+        return None;
+    }
+    let operations = run.unedited().composition().buttons().filter_map(|button| match &button.command {
+        Command::Do(operations) => operation(run, operations.first()?),
         _ => None,
     });
 
-    let mut faults: Vec<_> = scenario.faults.iter().take(sandbox.spec.faults.len()).cloned().collect();
-    let at = |index: u64| scenario.warmed_up() + run.topology.base_latency.times(SPACING_LATENCIES * index);
+    let mut faults = run.blank().faults;
+    let at = |index: u64| run.warmed_up() + run.topology.base_latency.times(SPACING_LATENCIES * index);
     faults.extend(operations.zip(1..).filter_map(|(fault, index)| fault.at_point(InjectionPoint::At(at(index)))));
 
-    let until = (at(faults.len() as u64) + sandbox.outage).since(Instant::START);
+    let until = (at(faults.len() as u64) + run.outage()).since(Instant::START);
     let limits = Limits { events_max: EVENTS_MAX, ..Limits::default() };
-    Some(ShownRun::within(Scenario { faults, until, figure_edits: None, ..scenario.clone() }, limits))
+    Some(ShownRun::within(Scenario { faults, until, schedule: None, figure_edits: None, ..scenario.clone() }, limits))
 }

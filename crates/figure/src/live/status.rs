@@ -38,7 +38,7 @@ impl Status {
             return Status::AtLimit;
         }
 
-        let known_from = if run.scenario.values.is_sandbox() { last_fault } else { pace.last_novelty() };
+        let known_from = if run.is_open_ended() { last_fault } else { pace.last_novelty() };
         for result in run.asked().into_iter().chain(&run.verdicts) {
             let since = result.turns.last().map_or(known_from, |turn| known_from.max(*turn));
             if result.property.kind == PropertyKind::Eventually && result.verdict != Verdict::Holds && since <= event {
@@ -58,10 +58,10 @@ impl Status {
     }
 }
 
-/// The violations with their events. In a sandbox the user can still restart a node or retry, so no wait is final.
+/// The violations with their events. While the user can still restart a node or retry, no wait is final.
 pub fn violations(run: &ShownRun) -> impl DoubleEndedIterator<Item = (EventIndex, &'static Property)> {
-    let is_sandbox = run.scenario.values.is_sandbox();
-    let results = run.verdicts.iter().filter(move |it| it.property.kind == PropertyKind::Always || !is_sandbox);
+    let is_open_ended = run.is_open_ended();
+    let results = run.verdicts.iter().filter(move |it| it.property.kind == PropertyKind::Always || !is_open_ended);
     results.filter_map(|result| match result.verdict {
         Verdict::Violated { at, .. } => Some((at, result.property)),
         _ => None,

@@ -72,7 +72,7 @@ impl<'a> Contents<'a> {
             run: figure.run(),
             pair: figure.pair(),
             has_steps: figure.picture() != Picture::Subject,
-            title: words(figure.title()),
+            title: words(figure.file_title()),
             caption: if frame.is_bare { String::new() } else { words(figure.caption()) },
         }
     }

@@ -104,7 +104,7 @@ impl<'a> Plot<'a> {
         }
 
         let trace = &self.run.trace;
-        let begun = self.start.max(self.run.scenario.warmed_up() + Span::micros(1));
+        let begun = self.start.max(self.run.warmed_up() + Span::micros(1));
         for step in trace.injected.iter().flatten().map(|step| trace.steps[*step as usize]) {
             if matches!(step.kind, StepKind::Inject(_)) && begun < step.at && step.at <= self.now {
                 marks.stroke((self.x(step.at), self.area.y), (self.x(step.at), self.y(0)));

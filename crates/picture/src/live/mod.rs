@@ -9,6 +9,7 @@ mod chart;
 mod countdown;
 pub mod figure;
 mod geometry;
+mod grid;
 mod layout;
 mod links;
 mod markup;
@@ -22,6 +23,9 @@ mod status;
 mod subject;
 mod system;
 mod tiers;
+mod zones;
+
+pub use grid::Direction;
 
 use crate::contents::Detail;
 use crate::flow::{Area, Point};
@@ -52,6 +56,8 @@ const ZOOM_MAX: f64 = 1.5;
 /// A picture with too many nodes shrinks in such steps until they fit.
 const ZOOM_STEP: f64 = 0.9;
 const SIDE_PX_MIN: f64 = 160.0;
+/// The heights that a composed figure chooses from.
+const HEIGHTS_PX: [f64; 6] = [180.0, 240.0, 300.0, 360.0, 440.0, 540.0];
 const BEGINNING_EVENTS: u32 = 1_000;
 /// How far a tap may miss a message, and a link.
 const MESSAGE_REACH_PX: f64 = 20.0;
@@ -64,6 +70,7 @@ pub enum Key {
     Subject,
     /// A part of the subject that changes places, such as a waiter or a key.
     Item(u32),
+    Zones,
     Routes,
     /// One of the routes. It is a sprite of its own while a message colours it.
     Link([NodeId; 2]),
@@ -144,6 +151,8 @@ pub struct Stage {
     /// The node that a try's outcome is about.
     outcome: Option<(NodeId, Grade)>,
     layout: Layout,
+    /// The nodes that have no place.
+    hidden: Vec<NodeId>,
     /// Of the partition that the layout was sought for.
     sides: Vec<Vec<NodeId>>,
     routes: Routes,
@@ -203,7 +212,28 @@ impl Source<'_> {
 }
 
 impl Stage {
-    pub fn of(run: &ShownRun, (width, height): (f64, f64), language: Language) -> Stage {
+    pub fn of(run: &ShownRun, size: (f64, f64), language: Language) -> Stage {
+        Stage::without(None, run, size, language)
+    }
+
+    /// The least height at which a picture of this width shows all that a taller one would.
+    pub fn height(run: &ShownRun, width: f64, language: Language) -> f64 {
+        let [lower @ .., tallest] = HEIGHTS_PX;
+        let tall = Stage::of(run, (width, tallest), language);
+        if matches!(tall.subject, Subject::Ring(_)) {
+            return ring::height(width);
+        }
+
+        let below = tall.size.1 - tall.field.height;
+        let shows_all = |height: &f64| {
+            let layout = tall.system.arrange(&[], zones::inside(run, Area { x: 0.0, y: 0.0, width, height: *height }));
+            layout.is_some_and(|layout| layout.detail <= tall.layout.detail.max(1) && layout.has_room_for_labels())
+        };
+        lower.into_iter().find(shows_all).map_or(tallest, |height| (height + below).min(tallest).round())
+    }
+
+    /// `hidden` is `None` for the nodes that are hidden at the start.
+    fn without(hidden: Option<Vec<NodeId>>, run: &ShownRun, (width, height): (f64, f64), language: Language) -> Stage {
         let [width, height] = [width, height].map(|side| side.max(SIDE_PX_MIN));
         // A run from the worker has no scenes here, so its beginning is simulated again.
         let limits = Limits { events_max: BEGINNING_EVENTS, ..Limits::default() };
@@ -211,15 +241,17 @@ impl Stage {
         let first_scene = system::first_scene(beginning.as_ref().unwrap_or(run));
         let reading = Reading::of(run, &first_scene);
         let run = beginning.as_ref().unwrap_or(run);
-        let system = System::of(run, &first_scene, language, reading.load.is_some());
+        let hidden = hidden.unwrap_or_else(|| hidden_in(run, &first_scene, None));
+        let mut system = System::of(run, &first_scene, language, reading.load.is_some());
+        system.hide(&hidden);
 
         let mut zoom = (width / NATURAL_PX.0).min(height / NATURAL_PX.1).clamp(1.0, ZOOM_MAX);
         let (size, subject, field, layout) = loop {
             let size = (width / zoom, height / zoom);
-            let (subject, field) = Subject::of(run, &first_scene, size, reading.load.is_some());
+            let (subject, field) = Subject::of(run, &first_scene, size, reading.load.is_some(), &hidden);
             let layout = match &subject {
                 Subject::Ring(ring) => ring.layout(),
-                _ => system.arrange(&[], field),
+                _ => system.arrange(&[], zones::inside(run, field)),
             };
 
             // Magnifying the picture must not cost it any contents.
@@ -243,6 +275,7 @@ impl Stage {
             outcome: None,
             routes: Routes::new(&layout, field),
             layout,
+            hidden,
             sides: Vec::new(),
             nodes: Vec::new(),
             labelled: Vec::new(),
@@ -265,6 +298,14 @@ impl Stage {
     }
 
     pub fn shot(&mut self, run: &ShownRun, scene: &Scene, moment: &Moment) -> Shot {
+        let hidden = hidden_in(run, scene, self.outcome.map(|(node, _)| node));
+        if hidden != self.hidden {
+            let size = (self.size.0 * self.zoom, self.size.1 * self.zoom);
+            *self = Stage { outcome: self.outcome, ..Stage::without(Some(hidden), run, size, self.language) };
+        }
+        let visible = (!self.hidden.is_empty()).then(|| moment.without(run, &self.hidden));
+        let moment = visible.as_ref().unwrap_or(moment);
+
         let has_ring = matches!(self.subject, Subject::Ring(_));
         let flights = moment.flights.iter().map(|flight| run.trace.message(flight.message).name);
         let busy: Vec<Link> = flights.map(|name| links::between(name.from, name.to)).collect();
@@ -275,7 +316,7 @@ impl Stage {
         });
         self.system.add_links(busy.iter().copied().chain(cut));
         if !has_ring {
-            self.rearrange(scene, moment);
+            self.rearrange(run, scene, moment);
         }
 
         if self.reading.digest != run.digest {
@@ -305,8 +346,10 @@ impl Stage {
         let is_owner = |node: &NodeId| layout.slots[node.index()].shape == Shape::Owner;
         let mut shown = system.links.clone();
         shown.retain(|link| !link.iter().any(is_owner) || busy.contains(link) || !moment.partitions.is_empty());
+        shown.retain(|link| link.iter().all(|end| layout.slots[end.index()].is_placed()));
 
         let mut ground = self.subject.draw(&source);
+        ground.extend(zones::draw(&source));
         ground.extend(links::draw(&source, &shown));
         ground.extend(links::highlights(&source));
         let links = shown.into_iter().map(|[one, other]| ([one, other], routes.between(one, other))).collect();
@@ -314,7 +357,7 @@ impl Stage {
 
         let mut before = std::mem::take(&mut self.nodes).into_iter();
         let mut queues = Vec::new();
-        for id in (0..layout.slots.len() as u8).map(NodeId) {
+        for id in (0..layout.slots.len() as u8).map(NodeId).filter(|id| layout.slots[id.index()].is_placed()) {
             let mut contents = system.contents(scene, id, Detail::ALL[layout.detail]);
             if matches!(layout.slots[id.index()].shape, Shape::Card(_)) {
                 self.origins.colour(&source, id, &mut contents);
@@ -335,7 +378,7 @@ impl Stage {
 
     /// Moves the nodes to the sides of a partition or back, and makes room for contents that are new. They stay where they
     /// are if that would not fit.
-    fn rearrange(&mut self, scene: &Scene, moment: &Moment) {
+    fn rearrange(&mut self, run: &ShownRun, scene: &Scene, moment: &Moment) {
         let count = self.layout.slots.len();
         let mut partitions = moment.partitions.iter().map(|(groups, _)| &groups[..]);
         // A wall puts every node on a side, so a partition that leaves some out cannot have one.
@@ -347,7 +390,8 @@ impl Stage {
         }
 
         self.sides = sides.to_vec();
-        if let Some(layout) = self.system.arrange(sides, self.field).or_else(|| self.system.arrange(&[], self.field)) {
+        let room = zones::inside(run, self.field);
+        if let Some(layout) = self.system.arrange(sides, room).or_else(|| self.system.arrange(&[], room)) {
             self.layout = layout;
         } else {
             self.layout.walls.clear();
@@ -380,6 +424,13 @@ impl Stage {
             "<svg class=\"paper\" aria-hidden=\"true\" width=\"{width}\" height=\"{height}\" viewBox=\"{view_box}\">{sprites}</svg>\n"
         )
     }
+}
+
+/// The node that a try's outcome is about is never hidden.
+fn hidden_in(run: &ShownRun, scene: &Scene, focus: Option<NodeId>) -> Vec<NodeId> {
+    let mut hidden = run.hidden_at(scene.event);
+    hidden.retain(|node| Some(*node) != focus && ring::members(scene).all(|member| member != *node));
+    hidden
 }
 
 impl Shot {

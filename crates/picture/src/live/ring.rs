@@ -62,13 +62,24 @@ fn ring_in(scene: &Scene) -> Option<&HashRing> {
     scene.panels.iter().find_map(|panel| if let Panel::Ring(ring) = panel { Some(ring) } else { None })
 }
 
+/// The servers that have keys, or may get some. The ring needs them, whatever its author has hidden.
+pub(super) fn members(scene: &Scene) -> impl Iterator<Item = NodeId> {
+    ring_in(scene).into_iter().flat_map(|ring| &ring.owners).filter(|owner| owner.available).map(|owner| owner.node)
+}
+
+/// The height at which a ring of this width is large, but leaves room for a post's text.
+pub(super) fn height(width: f64) -> f64 {
+    if width >= COLUMNS_PX_MIN { 360.0 } else { width.clamp(320.0, 380.0) + BRIEF_TALLY_PX }
+}
+
 impl Ring {
-    pub fn of(run: &ShownRun, scene: &Scene, field: Area) -> Option<Ring> {
+    pub fn of(run: &ShownRun, scene: &Scene, field: Area, hidden: &[NodeId]) -> Option<Ring> {
         let owners = ring_in(scene)?;
         let is_owner = |node: &usize| owners.owners.iter().any(|owner| owner.node.index() == *node);
         let mut others: Vec<usize> = (0..run.topology.nodes.len()).filter(|node| !is_owner(node)).collect();
         let router = others.iter().position(|node| scene.cards.get(*node).is_some_and(|it| it.icon != Icon::Client))?;
         others.remove(router);
+        others.retain(|node| !hidden.contains(&NodeId(*node as u8)));
 
         let has_columns = field.width >= COLUMNS_PX_MIN;
         let [clients, square, tally] = divide(field, has_columns, others.len());
@@ -87,6 +98,10 @@ impl Ring {
         for (node, angle) in angles(run, owners, (2.0 * OWNER_RADIUS_PX + 4.0) / orbit)? {
             *slots.get_mut(node.index())? =
                 Slot { centre: centre + Point::on_dial(angle) * orbit, shape: Shape::Owner };
+        }
+
+        for node in hidden {
+            *slots.get_mut(node.index())? = Slot::UNPLACED;
         }
 
         let keys = (run.scenario.protocol.hashing()?.keys)(&run.scenario.values);
@@ -212,13 +227,10 @@ impl Ring {
 /// The rooms for the clients, the ring and the tally.
 fn divide(field: Area, has_columns: bool, clients: usize) -> [Area; 3] {
     if has_columns {
-        let side = (field.width - CLIENTS_PX - TALLY_PX).min(1.25 * field.height);
-        let x = (field.width - side - TALLY_PX + CLIENTS_PX) / 2.0;
-        return [(x - CLIENTS_PX, CLIENTS_PX), (x, side), (x + side, TALLY_PX)].map(|(x, width)| Area {
-            x,
-            width,
-            ..field
-        });
+        let left = if clients == 0 { 0.0 } else { CLIENTS_PX };
+        let side = (field.width - left - TALLY_PX).min(1.25 * field.height);
+        let x = (field.width - side - TALLY_PX + left) / 2.0;
+        return [(x - left, left), (x, side), (x + side, TALLY_PX)].map(|(x, width)| Area { x, width, ..field });
     }
 
     let row = Area { width: clients as f64 * CLIENTS_PX, height: HEADER_PX + 12.0, ..field };

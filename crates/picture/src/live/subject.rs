@@ -25,12 +25,18 @@ pub(super) enum Subject {
 
 impl Subject {
     /// The subject in a picture of this size, and the room that it leaves to the nodes.
-    pub fn of(run: &ShownRun, scene: &Scene, (width, height): (f64, f64), is_under_load: bool) -> (Subject, Area) {
+    pub fn of(
+        run: &ShownRun,
+        scene: &Scene,
+        (width, height): (f64, f64),
+        is_under_load: bool,
+        hidden: &[NodeId],
+    ) -> (Subject, Area) {
         let whole = Area { x: 0.0, y: 0.0, width, height };
         // The nodes show a ledger's parts, and who holds a lock.
         match Kind::of(run).filter(|kind| !matches!(kind, Kind::Sum | Kind::Lock)) {
             Some(Kind::Ring) => {
-                (Ring::of(run, scene, whole).map_or(Subject::None, |it| Subject::Ring(Box::new(it))), whole)
+                (Ring::of(run, scene, whole, hidden).map_or(Subject::None, |it| Subject::Ring(Box::new(it))), whole)
             }
             Some(kind) => {
                 let strip = SCALE * crate::panel::strip_px(kind, (width / SCALE, height));

@@ -3,7 +3,7 @@
 //! A sandbox's system is that of all its tries together, so that no node moves between them. It has a place for each node
 //! that only another try has. Their IDs follow those of the run's nodes.
 
-use super::layout::{self, Layout, Need, Problem, Role};
+use super::layout::{self, Grid, Layout, Need, Problem, Role};
 use super::links::{self, Link};
 use super::tiers::{self, Tier};
 use crate::card::Form;
@@ -22,7 +22,7 @@ pub(super) struct System {
     names: Vec<&'static str>,
     needs: Vec<Need>,
     tiers: Vec<Tier>,
-    is_declared: bool,
+    grid: Grid,
     /// The links that are drawn, in ascending order, and those that the layout makes room for.
     pub links: Vec<Link>,
     planned_links: Vec<Link>,
@@ -46,7 +46,11 @@ impl System {
             names: Vec::new(),
             needs: Vec::new(),
             tiers: Vec::new(),
-            is_declared: run.scenario.sandbox().is_some(),
+            grid: match run.composition() {
+                composition if composition.authored.is_some_and(|it| it.has_grid) => Grid::Fixed,
+                composition if composition.grid.is_empty() => Grid::Free,
+                _ => Grid::Preferred,
+            },
             links: Vec::new(),
             planned_links: Vec::new(),
             icons: icons(run, scene),
@@ -60,13 +64,16 @@ impl System {
 
         let own = sample(run);
         system.links = system.links_in(own.as_ref().unwrap_or(run));
+        if !run.scenario.values.is_sandbox() && !run.is_composed() {
+            system.add_links(system.links_in(run).into_iter());
+        }
         let plain = variants.first().filter(|plain| plain.scenario.values != run.scenario.values).and_then(sample);
         system.planned_links = plain.as_ref().map_or_else(|| system.links.clone(), |plain| system.links_in(plain));
         if let Some(played) = plain.or(own) {
             system.enrol(&played, &played.scene(played.len()), language);
         }
 
-        system.tiers = tiers::of(run, scene, &system.names);
+        system.tiers = tiers::of(run, scene, &system.names, &system.planned_links);
         system.find_peers(scene);
         system.equalise();
         system
@@ -169,9 +176,24 @@ impl System {
         self.needs != before
     }
 
+    /// Leaves these nodes without a place.
+    pub fn hide(&mut self, hidden: &[NodeId]) {
+        for tier in &mut self.tiers {
+            tier.nodes.retain(|node| !hidden.contains(node));
+        }
+        self.tiers.retain(|tier| !tier.nodes.is_empty());
+        self.planned_links.retain(|link| !link.iter().any(|end| hidden.contains(end)));
+    }
+
+    /// The run's nodes that have a place.
+    pub fn lanes(&self) -> Vec<Vec<NodeId>> {
+        let own = |tier: &Tier| tier.nodes.iter().copied().filter(|node| node.index() < self.icons.len()).collect();
+        self.tiers.iter().map(own).filter(|lane: &Vec<NodeId>| !lane.is_empty()).collect()
+    }
+
     pub fn arrange(&self, sides: &[Vec<NodeId>], field: Area) -> Option<Layout> {
-        let System { needs, tiers, planned_links: links, is_declared, .. } = self;
-        let mut layout = layout::arrange(Problem { needs, tiers, is_declared: *is_declared, links, sides, field })?;
+        let System { needs, tiers, planned_links: links, grid, .. } = self;
+        let mut layout = layout::arrange(Problem { needs, tiers, grid: *grid, links, sides, field })?;
         layout.slots.truncate(self.icons.len());
         Some(layout)
     }

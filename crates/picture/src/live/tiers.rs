@@ -1,33 +1,41 @@
 //! Nodes by role: clients first, then the nodes that they call, and so on.
 
+use super::links::{Link, between};
 use faultline_figure::ShownRun;
 use faultline_protocol::card::Icon;
 use faultline_scenario::run::Scene;
-use faultline_sim::sorted::SortedSet;
 use faultline_sim::trace::NodeId;
 use std::ops::RangeInclusive;
 
 /// How many peers make a circle.
 const PEERS: RangeInclusive<usize> = 3..=12;
 
+#[derive(Clone)]
 pub(super) struct Tier {
     pub nodes: Vec<NodeId>,
     /// Whether they talk to each other, and so stand in a circle.
     pub are_peers: bool,
 }
 
-/// Each of the nodes with these `names` is in exactly one tier. The run's own come first.
-pub(super) fn of(run: &ShownRun, scene: &Scene, names: &[&str]) -> Vec<Tier> {
-    declared(run, names).unwrap_or_else(|| derived(run, scene))
+/// Each of the run's nodes is in exactly one tier. They come first in `names`.
+pub(super) fn of(run: &ShownRun, scene: &Scene, names: &[&str], links: &[Link]) -> Vec<Tier> {
+    if run.composition().grid.is_empty() { derived(run, scene, links) } else { declared(run, names) }
 }
 
-/// A sandbox has no messages to go by. Nodes that a setting adds to it join their namesakes, or else form a last tier.
-fn declared(run: &ShownRun, names: &[&str]) -> Option<Vec<Tier>> {
-    let mut tiers = Vec::new();
-    for text in run.scenario.sandbox()?.tiers.iter().chain(&[""]) {
-        let own = text.trim_matches(['(', ')']).split(' ').filter_map(|name| names.iter().position(|it| *it == name));
-        tiers.push(Tier { nodes: own.map(|index| NodeId(index as u8)).collect(), are_peers: text.starts_with('(') });
+/// Nodes that the grid does not have join their namesakes, or else form a last tier.
+fn declared(run: &ShownRun, names: &[&str]) -> Vec<Tier> {
+    let mut tiers: Vec<Tier> = Vec::new();
+    for listed in &run.composition().grid {
+        let mut nodes = Vec::new();
+        for index in listed.nodes.iter().filter_map(|id| names.iter().position(|name| name == id)) {
+            let node = NodeId(index as u8);
+            if !nodes.contains(&node) && tiers.iter().all(|tier| !tier.nodes.contains(&node)) {
+                nodes.push(node);
+            }
+        }
+        tiers.push(Tier { nodes, are_peers: listed.are_peers });
     }
+    tiers.push(Tier { nodes: Vec::new(), are_peers: false });
 
     for node in (0..names.len() as u8).map(NodeId) {
         if tiers.iter().all(|tier| !tier.nodes.contains(&node)) {
@@ -40,12 +48,11 @@ fn declared(run: &ShownRun, names: &[&str]) -> Option<Vec<Tier>> {
     for tier in &mut tiers {
         tier.are_peers &= PEERS.contains(&tier.nodes.len());
     }
-    Some(tiers)
+    tiers
 }
 
-/// A breadth-first search along the run's messages, in which namesakes stay together.
-fn derived(run: &ShownRun, scene: &Scene) -> Vec<Tier> {
-    let links: SortedSet<_> = run.trace.messages.iter().map(|message| (message.name.from, message.name.to)).collect();
+/// A breadth-first search along the links, in which namesakes stay together.
+fn derived(run: &ShownRun, scene: &Scene, links: &[Link]) -> Vec<Tier> {
     let is_client = |node: &NodeId| scene.cards.get(node.index()).is_some_and(|card| card.icon == Icon::Client);
 
     let mut tiers = Vec::new();
@@ -59,9 +66,9 @@ fn derived(run: &ShownRun, scene: &Scene) -> Vec<Tier> {
 
         let level: Vec<NodeId> =
             rest.extract_if(.., |node| reached.iter().any(|other| are_namesakes(run, *node, *other))).collect();
-        reached = rest.iter().copied().filter(|node| talks_to(&links, *node, &level)).collect();
+        reached = rest.iter().copied().filter(|node| talks_to(links, *node, &level)).collect();
 
-        let peers = peers_among(run, &links, &level);
+        let peers = peers_among(run, links, &level);
         let others = level.iter().copied().filter(|node| !peers.contains(node)).collect();
         tiers.extend([Tier { nodes: others, are_peers: false }, Tier { nodes: peers, are_peers: true }]);
     }
@@ -69,12 +76,12 @@ fn derived(run: &ShownRun, scene: &Scene) -> Vec<Tier> {
     tiers
 }
 
-fn talks_to(links: &SortedSet<(NodeId, NodeId)>, node: NodeId, others: &[NodeId]) -> bool {
-    others.iter().any(|&other| other != node && (links.contains(&(node, other)) || links.contains(&(other, node))))
+fn talks_to(links: &[Link], node: NodeId, others: &[NodeId]) -> bool {
+    others.iter().any(|&other| links.contains(&between(node, other)))
 }
 
 /// The first group of namesakes that makes a circle. Empty if there is none.
-fn peers_among(run: &ShownRun, links: &SortedSet<(NodeId, NodeId)>, level: &[NodeId]) -> Vec<NodeId> {
+fn peers_among(run: &ShownRun, links: &[Link], level: &[NodeId]) -> Vec<NodeId> {
     for &node in level {
         let group: Vec<NodeId> = level.iter().copied().filter(|other| are_namesakes(run, node, *other)).collect();
         if PEERS.contains(&group.len()) && group.iter().any(|member| talks_to(links, *member, &group)) {

@@ -56,6 +56,18 @@ pub const EDITS_BYTES_MAX: usize = 17 * 1024;
 /// The key of the user's edits of the figure. No parameter's key has this form.
 pub(crate) const FIGURE_EDITS: &str = "figure.edits";
 
+/// The two lists of a composed figure that can be typed: `figure.hide=c,b1`. [`Scenario::figure_edits`] has each after the
+/// packed edits, as `;hide=c,b1`.
+pub const FIGURE_LISTS: [&str; 2] = ["figure.hide", "figure.controls"];
+
+/// Begins packed edits that describe a composed figure.
+pub const COMPOSED_VERSION: &str = "3.";
+
+/// Whether a typed list can have this letter in an ID.
+pub fn is_list_letter(letter: char) -> bool {
+    letter.is_alphanumeric() || "-_:.".contains(letter)
+}
+
 /// The `view` of an embed that shows its steps one by one. It is also a key, unless a parameter has this name.
 pub const REVEAL: &str = "reveal";
 
@@ -194,12 +206,14 @@ impl Link {
         Link { scenario, at, digest: Some(run.digest.short()), note: None, ..self }
     }
 
-    /// The picture that it names. One that opens a comparison shows the pair, and an edited figure its steps.
+    /// The picture that it names. One that opens a comparison shows the pair, a composed figure Live, and any other edited
+    /// one its steps.
     pub fn diagram(&self) -> Option<Picture> {
         let has_other = self.beside.is_some() || !self.compare.is_empty();
         let compares = has_other && (self.picture.is_none() || self.view.iter().any(|view| view == COMPARISON_VIEW));
-        let Scenario { values, figure_edits, .. } = &self.scenario;
-        let edited = (figure_edits.is_some() && !values.is_sandbox()).then_some(Picture::Steps);
+        let edits = self.scenario.figure_edits.as_ref().filter(|_| !self.scenario.values.is_sandbox());
+        let is_composed = |edits: &str| edits.starts_with(COMPOSED_VERSION) || edits.contains(';');
+        let edited = edits.map(|edits| if is_composed(edits) { Picture::Live } else { Picture::Steps });
         if compares { Some(Picture::Pair) } else { self.picture.or(edited) }
     }
 

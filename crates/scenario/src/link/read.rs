@@ -2,8 +2,8 @@
 
 use super::EDITS_BYTES_MAX;
 use super::{
-    BYTES_MAX, FIGURE_EDITS, KEYS, Link, Only, Picture, Position, REVEAL, Range, SECTION_BYTES_MAX, SECTIONS_MAX,
-    beside, faults_of,
+    BYTES_MAX, FIGURE_EDITS, FIGURE_LISTS, KEYS, Link, Only, Picture, Position, REVEAL, Range, SECTION_BYTES_MAX,
+    SECTIONS_MAX, beside, faults_of, is_list_letter,
 };
 use crate::assumed::{self, Assumed};
 use crate::catalogue::{Catalogue, scenarios_of};
@@ -55,6 +55,18 @@ fn read_figure_edits(value: InputSlice) -> String {
     let encoded: String =
         letters.take_while(|it| it.is_ascii_alphanumeric() || matches!(it, '.' | '-' | '_')).collect();
     encoded.trim_end_matches(['.', '_']).to_owned()
+}
+
+/// `c,b1`. Its IDs need a run, so the figure checks them.
+fn read_figure_list(value: InputSlice) -> Read<String> {
+    let ids: Vec<&str> = value.text().split([',', '，']).map(str::trim).filter(|id| !id.is_empty()).collect();
+    if !ids.iter().all(|id| id.chars().all(is_list_letter)) {
+        return Err(value.bad(
+            Text::new("invalid list", "列表无效"),
+            Text::new("Use IDs separated by commas", "请填写 ID，以逗号分隔"),
+        ));
+    }
+    Ok(ids.join(","))
 }
 
 fn read_link(address: &Address, catalogue: Catalogue) -> Read<Link> {
@@ -110,6 +122,7 @@ fn read_query(link: &mut Link, address: &Address, catalogue: Catalogue) -> Read<
     let mut no_faults = false;
     let mut order = None;
     let mut assumptions = Vec::new();
+    let mut lists = Vec::new();
     for Pair { whole: part, key, mut value } in address.pairs() {
         if part.text() == key.text() {
             if !matches!(part.text(), "embed" | "readonly" | "loop") {
@@ -147,12 +160,20 @@ fn read_query(link: &mut Link, address: &Address, catalogue: Catalogue) -> Read<
                 no_faults = true;
             }
             None if name == program::CODE && protocol.id() == program::ID => {}
+            None if FIGURE_LISTS.contains(&name) => lists.push((name, value)),
             None if name == "order" => order = Some(value),
             None if name.starts_with(assumed::PREFIX) => assumptions.push((key, value)),
             None => read_option(link, part, (key, value), catalogue)?,
         }
     }
 
+    for key in FIGURE_LISTS {
+        if let Some((_, value)) = lists.iter().find(|(own, _)| *own == key) {
+            let before = link.scenario.figure_edits.as_deref().unwrap_or("");
+            let list = key.trim_start_matches("figure.");
+            link.scenario.figure_edits = Some(format!("{before};{list}={}", read_figure_list(*value)?).into());
+        }
+    }
     if let Some(word) = link.view.iter().find_map(|view| migration::picture(view)) {
         link.picture = link.picture.or(Picture::ALL.into_iter().find(|picture| picture.word() == word));
     }
@@ -234,7 +255,7 @@ fn read_option(
 fn known_keys(protocol: &'static dyn Protocol) -> impl Iterator<Item = &'static str> + Clone {
     let parameters = protocol.parameters().iter().map(|parameter| parameter.key);
     let options = KEYS.into_iter().filter(|known| *known != "packed").chain([Picture::KEY, FIGURE_EDITS]);
-    parameters.chain(options).chain(FAULTS.iter().map(|(key, _)| *key))
+    parameters.chain(options).chain(FIGURE_LISTS).chain(FAULTS.iter().map(|(key, _)| *key))
 }
 
 fn unknown_key(protocol: &'static dyn Protocol, part: InputSlice, key: InputSlice) -> Box<ParseError> {

@@ -97,7 +97,12 @@ impl Link {
             parts.push(format!("digest={digest:08x}"));
         }
         // Last, so that the rest stays readable.
-        parts.extend(self.scenario.figure_edits.as_ref().map(|encoded| format!("{FIGURE_EDITS}={encoded}")));
+        if let Some(encoded) = &self.scenario.figure_edits {
+            let mut pieces = encoded.split(';');
+            let packed = pieces.next().filter(|packed| !packed.is_empty() || encoded.is_empty());
+            parts.extend(pieces.map(|list| format!("figure.{list}")));
+            parts.extend(packed.map(|packed| format!("{FIGURE_EDITS}={packed}")));
+        }
         parts.extend(self.scenario.own_source().map(|source| format!("{CODE}={}", source.encoded())));
         parts
     }

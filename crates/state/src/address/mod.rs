@@ -254,6 +254,14 @@ fn open(state: &mut State, mut link: Link) {
     state.has_draft_error = link.view.iter().any(|key| key == DRAFT);
     let warning = link.warning();
     let mut player = PlayerState::open(link.scenario.clone(), link.scenario_spec.map(ScenarioHandle));
+    if state.frame.embedded && latest_instant(&link).is_none() && link.picture.is_none_or(|it| it == Picture::Live) {
+        // A composed figure begins with its first try, whatever its link has played.
+        let has_tries = player.run.is_composed() && !player.run.composition().listed_tries().is_empty();
+        if let Some(guide) = has_tries.then(|| Guide::start(&player.run, 0)).flatten() {
+            link.digest = None;
+            player = PlayerState::open(guide.scenario, player.scenario_spec);
+        }
+    }
     player.as_written = link.is_as_written(CATALOGUE);
     if !player.is_sandbox() {
         player.suited_picture = suited_to(&player.run);
@@ -305,14 +313,23 @@ fn latest_instant(link: &Link) -> Option<Instant> {
     link.at.map(|at| at.instant).max(range.from).max(range.to)
 }
 
-/// A page opens an untouched sandbox in its first try. An embed has its free controls, unless it asks for the tries.
+/// A page opens an untouched sandbox in its first try. An embed has its free controls, unless it asks for the tries
+/// or its author has listed some.
 fn opens_in_first_try(state: &State, link: &Link) -> bool {
     let has_view = |wanted| link.view.iter().any(|key| key == wanted);
-    let is_wanted = if state.frame.embedded { has_view(link::TRIES) } else { !has_view(link::CONTROLS) };
-    let is_untouched = Guide::start(&link.scenario, 0).is_some_and(|guide| guide.leads(&state.player.run))
-        && link.scenario.figure_edits.is_none()
+    let run = &state.player.run;
+    let is_wanted =
+        if state.frame.embedded && !run.is_composed() { has_view(link::TRIES) } else { !has_view(link::CONTROLS) };
+    let is_untouched = link.scenario.figure_edits.is_none()
         && link.scenario.origin.is_some_and(|origin| origin.scenario().seed == link.scenario.seed);
-    is_wanted && is_untouched && latest_instant(link).is_none() && state.player.is_live() && !state.tries().is_empty()
+    let has_listed = run.is_composed() && !run.composition().listed_tries().is_empty();
+    let is_at_start = Guide::start(run, 0).is_some_and(|guide| guide.leads(run));
+    is_wanted
+        && (is_untouched || has_listed)
+        && is_at_start
+        && latest_instant(link).is_none()
+        && state.player.is_live()
+        && !state.tries().is_empty()
 }
 
 /// The link of a sandbox as it was opened, while it shows its first try.

@@ -1,19 +1,21 @@
 //! Live: playback that is paced by events, and the user's input while it plays.
 
+mod beside;
 mod playback;
 #[cfg(test)]
 mod tests;
 pub mod words;
 
-pub use playback::{Playback, Toolbar};
+pub use beside::Beside;
+pub use playback::{Playback, Toolbar, Tools};
 
 use crate::edit::{edit, setting};
 use crate::partial_run::MAIN_THREAD_EVENTS_MAX;
 use crate::shared::Shared;
 use crate::{PlayerState, Route, ScenarioEdit, State, partial_run};
 use faultline_figure::ShownRun;
+use faultline_figure::composition::Try;
 use faultline_figure::live::{Applied, Guide, Input, Status, horizon};
-use faultline_protocol::sandbox::Try;
 use faultline_scenario::link::Picture;
 use faultline_scenario::notation::Notation;
 use faultline_scenario::words::Words;
@@ -42,7 +44,9 @@ pub enum Command {
     Explain(&'static str),
     /// Returns to the untouched sandbox or the link's run, as an edit that can be undone.
     StartOver,
-    /// Goes to the start of the sandbox's try with this index, as an edit that can be undone.
+    /// The same, but with the current settings and no input at all. A try is recorded from there.
+    StartBlank,
+    /// Goes to the start of the try with this index, as an edit that can be undone.
     StartTry(usize),
 }
 
@@ -58,14 +62,15 @@ pub(crate) fn act(state: &mut State, command: Command) {
         Command::Demonstrate { input, now } => demonstrate(state, &input, now),
         Command::LeaveTry => state.player.history.is_demonstration = false,
         Command::Explain(property) => explain(state, property),
-        Command::StartOver => start_over(state),
+        Command::StartOver => start_over(state, untouched(&state.player)),
+        Command::StartBlank => start_over(state, state.player.run.blank()),
         Command::StartTry(index) => start_try(state, index),
     }
 }
 
 fn apply(state: &mut State, input: &Input, now: Instant) {
     let Applied { scenario, at, .. } = input.apply(&state.player.run, now);
-    let run = match simulate(&state.player, scenario, at) {
+    let run = match simulate(&state.player, scenario, at, input) {
         Ok(run) => run,
         Err(why) => return state.notify(why),
     };
@@ -84,19 +89,23 @@ fn apply(state: &mut State, input: &Input, now: Instant) {
 
 fn demonstrate(state: &mut State, input: &Input, now: Instant) {
     let Applied { scenario, at, .. } = input.apply(&state.player.run, now);
-    let run = Shared::new(horizon::run_beyond(scenario, at));
+    let Ok(run) = simulate(&state.player, scenario, at, input) else { return };
     let event = run.trace.event_at(at);
     state.player.replace_run(run);
     state.player.seek(event);
 }
 
-fn simulate(player: &PlayerState, scenario: Scenario, now: Instant) -> Result<Shared<ShownRun>, Text> {
+fn simulate(player: &PlayerState, scenario: Scenario, now: Instant, input: &Input) -> Result<Shared<ShownRun>, Text> {
     if player.cursor >= MAIN_THREAD_EVENTS_MAX {
         return Err(words::TOO_LATE);
     }
     if !player.is_sandbox() {
-        return edit(&player.run, &ScenarioEdit::Faults(scenario.faults))
-            .map(|edited| partial_run::begin(edited.scenario));
+        let change = match input {
+            Input::Set(key, value) => ScenarioEdit::Set(key, *value),
+            Input::Reseed => ScenarioEdit::Seed(scenario.seed),
+            _ => ScenarioEdit::Faults(scenario.faults),
+        };
+        return edit(&player.run, &change).map(|edited| partial_run::begin(edited.scenario));
     }
     if horizon::is_exhausted(&player.run, player.cursor) || scenario.faults.len() > FAULTS_MAX {
         return Err(Status::AtLimit.text());
@@ -113,6 +122,7 @@ fn describe(run: &ShownRun, input: &Input) -> Text {
     match (input, run.scenario.faults.last()) {
         (Input::Inject(_), Some(fault)) => Words::new(protocol, &run.topology).fault(fault),
         (Input::Set(key, value), _) => setting(protocol, key, &value.to_string()),
+        (Input::Reseed, _) => Text::new("Another seed", "换一个种子"),
         (Input::Heal, _) => Text::new("Heal the partition", "恢复网络"),
         (Input::Resume(_), _) => Text::new("End the pause", "结束停顿"),
         _ => Text::NONE,
@@ -139,9 +149,9 @@ fn explain(state: &mut State, property: &'static str) {
     state.player.rest();
 }
 
-fn start_over(state: &mut State) {
+fn start_over(state: &mut State, scenario: Scenario) {
     if !state.frame.read_only {
-        state.put(untouched(&state.player.author), words::START_OVER);
+        state.put(scenario, words::START_OVER);
     }
 
     let player = &mut state.player;
@@ -152,7 +162,7 @@ fn start_over(state: &mut State) {
 }
 
 fn start_try(state: &mut State, index: usize) {
-    let Some(guide) = Guide::start(&state.player.run.scenario, index) else { return };
+    let Some(guide) = Guide::start(&state.player.run, index) else { return };
     state.put(guide.scenario, words::START_TRY);
 
     let player = &mut state.player;
@@ -164,21 +174,31 @@ fn start_try(state: &mut State, index: usize) {
 }
 
 /// A sandbox keeps the link's settings, but not what the link's author has played.
-fn untouched(author: &Scenario) -> Scenario {
-    let Some(sandbox) = author.sandbox() else { return author.clone() };
-    let topology = author.protocol.topology(&author.values);
-    let notation = Notation::new(author.protocol, &topology);
-
-    let faults = sandbox.spec.faults.iter().filter_map(|fault| notation.fault(fault).ok()).collect();
-    Scenario { faults, until: sandbox.spec.until, ..author.clone() }
+fn untouched(player: &PlayerState) -> Scenario {
+    let mut scenario = Scenario { figure_edits: player.run.scenario.figure_edits.clone(), ..(*player.author).clone() };
+    // What the author of a composed figure has played is its opening state.
+    if let Some(sandbox) = scenario.sandbox().filter(|_| !player.run.is_composed()) {
+        let topology = scenario.protocol.topology(&scenario.values);
+        let notation = Notation::new(scenario.protocol, &topology);
+        scenario.faults = sandbox.spec.faults.iter().filter_map(|fault| notation.fault(fault).ok()).collect();
+        scenario.until = sandbox.spec.until;
+    }
+    scenario
 }
 
 impl State {
     /// The tries on offer. A talk and a bare or read-only embed have none.
-    pub fn tries(&self) -> &'static [Try] {
-        let has_room = self.stage.is_none() && self.frame.only.is_none();
-        let sandbox = self.player.run.scenario.sandbox().filter(|_| has_room && !self.frame.read_only);
-        sandbox.map_or(&[], |sandbox| sandbox.tries)
+    pub fn tries(&self) -> &[Try] {
+        let composition = self.player.run.composition();
+        if self.stage.is_some() || self.frame.only.is_some() || self.frame.read_only {
+            return &[];
+        }
+        if self.is_composed_embed() { composition.listed_tries() } else { &composition.tries }
+    }
+
+    /// Whether it shows only what its author has listed.
+    pub fn is_composed_embed(&self) -> bool {
+        self.frame.embedded && self.frame.only.is_none() && self.player.is_live() && self.player.run.is_composed()
     }
 }
 

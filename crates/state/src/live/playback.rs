@@ -1,11 +1,11 @@
 //! The playhead between two events. It moves every frame, so it is kept outside the reducer, which hears only of events.
 
-use super::Command;
+use super::{Beside, Command};
 use crate::shared::Shared;
 use crate::{Action, PlayerState};
 use faultline_figure::ShownRun;
 use faultline_figure::live::{
-    Choice, Controls, Guide, Input, Moment, Observer, Outcome, Pace, Status, Stop, Tool, last_fault,
+    Choice, Controls, Guide, Input, Moment, Observer, Outcome, Pace, Status, Stop, Tool, Twin, last_fault,
 };
 use faultline_sim::time::Instant;
 use faultline_sim::trace::EventIndex;
@@ -27,6 +27,15 @@ pub struct Toolbar {
     pub heal: Option<Choice>,
 }
 
+/// Which controls the toolbar has.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Tools {
+    /// The run's own.
+    All,
+    /// Those of a composed figure.
+    Listed,
+}
+
 /// Follows the player's run and event. Positions are those of [`Pace`].
 pub struct Playback {
     run: Shared<ShownRun>,
@@ -37,7 +46,9 @@ pub struct Playback {
     /// The furthest position that has been shown.
     furthest_ms: f64,
     moment: Moment,
+    tools: Tools,
     toolbar: Toolbar,
+    beside: Option<Beside>,
     /// The try that the user follows, and where it pauses next.
     guide: Option<Guide>,
     stop: Option<Stop>,
@@ -47,13 +58,22 @@ pub struct Playback {
 
 impl Playback {
     pub fn new(player: &PlayerState) -> Playback {
+        Playback::with(Tools::All, player)
+    }
+
+    pub fn with(tools: Tools, player: &PlayerState) -> Playback {
+        let guide = player.history.is_demonstration.then(|| Guide::start(&player.run, 0)).flatten();
+        Playback::guided(tools, player, guide.filter(|guide| guide.leads(&player.run)))
+    }
+
+    fn guided(tools: Tools, player: &PlayerState, guide: Option<Guide>) -> Playback {
         let run = player.run.clone();
         let pace = Pace::of(&run);
         let position_ms = pace.position_of(known_time(player));
         let furthest_ms = pace.position_of(run.trace.event(last_fault(&run)).at);
 
         let mut observer = Observer::default();
-        let (moment, toolbar) = observe(&mut observer, &run, player.cursor);
+        let (moment, toolbar) = observe(&mut observer, &run, player.cursor, tools);
         let mut playback = Playback {
             run,
             event: player.cursor,
@@ -62,14 +82,14 @@ impl Playback {
             position_ms,
             furthest_ms,
             moment,
+            tools,
             toolbar,
+            beside: None,
             guide: None,
             stop: None,
             waited_ms: 0.0,
         };
-        if player.history.is_demonstration {
-            playback.lead(Guide::start(&player.run.scenario, 0).filter(|guide| guide.leads(&player.run)));
-        }
+        playback.lead(guide);
         playback
     }
 
@@ -81,16 +101,16 @@ impl Playback {
 
         if self.run != player.run {
             let guide = self.guide.take().filter(|guide| guide.leads(&player.run));
-            *self = Playback::new(player);
-            if guide.is_some() {
-                self.lead(guide);
-            }
+            *self = match guide.and_then(|guide| guide.reworded(&player.run)) {
+                Some(guide) => Playback::guided(self.tools, player, Some(guide)),
+                None => Playback::with(self.tools, player),
+            };
             if keeps_time {
                 self.position_ms = self.pace.position_of(now);
             }
         } else if self.event != player.cursor {
             self.event = player.cursor;
-            (self.moment, self.toolbar) = observe(&mut self.observer, &self.run, self.event);
+            (self.moment, self.toolbar) = observe(&mut self.observer, &self.run, self.event, self.tools);
             if !keeps_time {
                 self.position_ms = self.pace.position_of(known_time(player));
             }
@@ -188,8 +208,8 @@ impl Playback {
     }
 
     pub fn start_try(&mut self, index: usize) -> Action {
-        self.position_ms = self.pace.position_of(self.run.scenario.warmed_up());
-        self.lead(Guide::start(&self.run.scenario, index));
+        self.position_ms = self.pace.position_of(self.run.warmed_up());
+        self.lead(Guide::start(&self.run, index));
         Action::Live(Command::StartTry(index))
     }
 
@@ -203,8 +223,7 @@ impl Playback {
     }
 
     pub fn leave_try(&mut self) {
-        self.guide = None;
-        self.stop = None;
+        self.lead(None);
     }
 
     /// The try in progress, for [`Playback::return_to`].
@@ -240,8 +259,8 @@ impl Playback {
     }
 
     /// What the current try says: its result, or its latest instruction.
-    pub fn instruction(&self) -> Option<&'static Text> {
-        self.waiting_at().map(|stop| stop.text).or(self.guide.as_ref()?.latest_instruction())
+    pub fn instruction(&self) -> Option<&Text> {
+        self.waiting_at().map(|stop| &stop.text).or(self.guide.as_ref()?.latest_instruction())
     }
 
     /// How the current try has ended, once it has.
@@ -251,9 +270,36 @@ impl Playback {
 
     /// A guide that is ahead of the reducer has no stop until its run arrives.
     fn lead(&mut self, guide: Option<Guide>) {
+        if self.run.is_composed() {
+            self.pair(guide.as_ref());
+        }
         self.stop = guide.as_ref().filter(|it| it.leads(&self.run)).and_then(|it| it.stop(&self.run, &self.pace));
         self.guide = guide;
         self.waited_ms = 0.0;
+    }
+
+    /// Simulates the run that stands beside this one, and keeps the time on the clock that they share.
+    fn pair(&mut self, guide: Option<&Guide>) {
+        let beside = Twin::of(&self.run, guide).map(Beside::new);
+        if beside.is_none() && self.beside.is_none() {
+            return;
+        }
+
+        let [now, furthest] = [self.position_ms, self.furthest_ms].map(|position_ms| self.pace.instant_at(position_ms));
+        let own = Pace::of(&self.run);
+        self.pace = beside.as_ref().map_or(own.clone(), |beside| own.beside(&beside.pace));
+        [self.position_ms, self.furthest_ms] = [now, furthest].map(|at| self.pace.position_of(at));
+        self.beside = beside;
+    }
+
+    pub fn beside(&self) -> Option<&Beside> {
+        self.beside.as_ref()
+    }
+
+    /// Brings the run beside this one to the playhead's time. Returns whether it has reached another event.
+    pub fn move_beside(&mut self) -> bool {
+        let now = self.now();
+        self.beside.as_mut().is_some_and(|beside| beside.reach(now))
     }
 
     fn stop_ms(&self) -> f64 {
@@ -279,8 +325,7 @@ impl Playback {
 
     /// The positions on the scrubber. A sandbox's ends at the present, like that of a live stream.
     pub fn range_ms(&self, player: &PlayerState) -> RangeInclusive<f64> {
-        let start =
-            self.pace.position_of(player.range.from.unwrap_or(self.run.scenario.warmed_up())).min(self.position_ms);
+        let start = self.pace.position_of(player.range.from.unwrap_or(self.run.warmed_up())).min(self.position_ms);
         start..=if player.is_endless() { self.furthest_ms.max(self.position_ms) } else { self.end_ms(player) }
     }
 
@@ -315,12 +360,13 @@ fn known_time(player: &PlayerState) -> Instant {
         return placed.instant;
     }
 
-    let warmed_up = player.run.scenario.warmed_up();
+    let warmed_up = player.run.warmed_up();
     if player.run.trace.event_at(warmed_up) == player.cursor { warmed_up } else { player.at() }
 }
 
-fn observe(observer: &mut Observer, run: &ShownRun, event: EventIndex) -> (Moment, Toolbar) {
+fn observe(observer: &mut Observer, run: &ShownRun, event: EventIndex, tools: Tools) -> (Moment, Toolbar) {
     let moment = observer.moment(run, event);
     let controls = observer.controls(run, event);
-    (moment, Toolbar { tools: controls.toolbar(), recovery: controls.recovery(), heal: controls.heal() })
+    let tools = if tools == Tools::Listed { controls.listed() } else { controls.toolbar() };
+    (moment, Toolbar { tools, recovery: controls.recovery(), heal: controls.heal() })
 }

@@ -22,7 +22,7 @@ use crate::ui::embedding::reveal::Reveal;
 use crate::ui::exploring::default_search::ResultPanel;
 use crate::ui::faults::popover::Popover;
 use crate::ui::faults::targets::FLOW_ID;
-use crate::ui::live::Live;
+use crate::ui::live;
 use crate::ui::player::caption::caption;
 use crate::ui::player::keys;
 use crate::ui::player::picture_switch::picture_switch;
@@ -54,7 +54,9 @@ const STEPS_HINT: Text = Text::new(
 pub fn ScenarioPage(AppProps { app }: &AppProps) -> Html {
     html! {
         <main class="page">
-            if app.state.player.run.scenario.own_source().is_some() {
+            if app.state.is_composed_embed() {
+                { live::stage(app) }
+            } else if app.state.player.run.scenario.own_source().is_some() {
                 <Playground app={app.clone()} />
             } else if app.state.player.is_sandbox() && app.state.frame.only.is_none() {
                 { sandbox::screen(app) }
@@ -121,7 +123,7 @@ pub fn embed(app: &AppContext) -> Html {
 /// The picture with its controls and its narration.
 fn stage(app: &AppContext) -> Html {
     if app.state.player.is_live() {
-        return html! { <div class="live-stage"><Live app={app.clone()} /></div> };
+        return live::stage(app);
     }
 
     // The scrubber's marks would give the ending away.

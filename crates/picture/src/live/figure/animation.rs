@@ -2,12 +2,11 @@
 
 use super::arcs;
 use super::text::Block;
-use super::{Figure, STAGE_PX};
+use super::{Figure, Side};
 use crate::flow::{Area, Point};
 use crate::live::countdown::Arc;
 use crate::live::geometry::ORIGIN;
 use crate::live::{Key, Sprite, Stage};
-use faultline_figure::live::Observer;
 use std::collections::BTreeMap;
 
 pub const FRAME_MS: f64 = 50.0;
@@ -45,6 +44,8 @@ pub struct Placement {
     pub drawing: usize,
     pub at: Point,
     pub(super) key: Option<Key>,
+    /// False in the second run of a pair, whose sprites have the same keys.
+    pub(super) is_own: bool,
     /// How much of a timer's circle is left. For other drawings it is 1.
     pub(super) share: f64,
 }
@@ -61,68 +62,74 @@ impl<'a> Animation<'a> {
     pub fn of(figure: &'a Figure<'a>, positions_ms: &[f64]) -> Animation<'a> {
         let mut animation =
             Animation { figure, height: 0.0, drawings: Vec::new(), frames: Vec::new(), indices: BTreeMap::new() };
-        let mut stage = figure.stage();
-        let mut observer = Observer::default();
         let header = Block::header(figure);
-        let top = header.height;
-        let title = animation.place_text(header, 0.0);
+        let (sides, bottom) = figure.sides(header.height);
+        let title = animation.place_text(header, ORIGIN);
+        animation.frames = vec![vec![title]; positions_ms.len()];
 
-        for positions_ms in positions_ms.chunk_by(|one, next| figure.event_at(*one) == figure.event_at(*next)) {
-            let event = figure.event_at(positions_ms[0]);
-            let moment = observer.moment(figure.run, event);
-            let shot = stage.shot(figure.run, &figure.run.scene(event), &moment);
-            let footer = animation.place_text(Block::footer(figure, event, &moment), top + STAGE_PX);
+        for mut side in sides {
+            animation.add(&mut side, positions_ms, bottom);
+        }
+        animation
+    }
+
+    /// Adds one picture with its text to every frame.
+    fn add(&mut self, side: &mut Side, positions_ms: &[f64], bottom: f64) {
+        let (figure, run) = (self.figure, side.run);
+        let state_at = |position_ms: f64| {
+            let now = figure.instant_at(position_ms);
+            let stops = figure.played.map_or(0, |played| played.stops.partition_point(|stop| stop.at <= now));
+            (run.trace.event_at(now), stops)
+        };
+
+        let mut frames: Vec<Vec<Placement>> = Vec::new();
+        for positions_ms in positions_ms.chunk_by(|one, next| state_at(*one) == state_at(*next)) {
+            let (event, now) = (state_at(positions_ms[0]).0, figure.instant_at(positions_ms[0]));
+            let (shot, moment) = side.shot(figure, event, now);
+            let blocks = Block::around(figure, side, (event, now), &moment, bottom);
+            let texts: Vec<Placement> = blocks.into_iter().map(|(block, at)| self.place_text(block, at)).collect();
 
             for positions_ms in positions_ms.chunks(COUNTDOWN_FRAMES) {
                 let first = shot.frame(figure.pace.micros_at(positions_ms[0]));
                 for position_ms in positions_ms {
-                    let mut frame = vec![title, footer];
+                    let mut frame = texts.clone();
                     let now_micros = figure.pace.micros_at(*position_ms);
                     for sprite in shot.frame(now_micros).into_iter().filter(|sprite| !sprite.svg.is_empty()) {
                         let held = first.iter().find(|it| matches!(it.key, Key::TimeLeft(_)) && it.key == sprite.key);
                         let arcs = shot.dials.iter().map(|dial| dial.arc(now_micros));
                         match sprite.key {
-                            Key::Arcs => frame.extend(arcs.map(|arc| animation.place_arc(&arc, &stage, top))),
-                            _ => frame.push(animation.place_sprite(held.unwrap_or(&sprite), &stage, top)),
+                            Key::Arcs => frame.extend(arcs.map(|arc| self.place_arc(&arc, side))),
+                            _ => frame.push(self.place_sprite(held.unwrap_or(&sprite), side, frames.last())),
                         }
                     }
-                    animation.frames.push(frame);
+                    frames.push(frame);
                 }
             }
         }
-        animation
+
+        for (all, own) in self.frames.iter_mut().zip(frames) {
+            all.extend(own);
+        }
     }
 
-    fn place_text(&mut self, Block { svg, height }: Block, y: f64) -> Placement {
-        self.height = self.height.max(y + height);
-        let extent = Area { x: 0.0, y: 0.0, width: self.figure.width, height };
-        self.place(Drawing { svg, extent, key: None }, Point { x: 0.0, y })
+    fn place_text(&mut self, Block { svg, height }: Block, at: Point) -> Placement {
+        self.height = self.height.max(at.y + height);
+        let extent = Area { x: 0.0, y: 0.0, width: self.figure.width - at.x, height };
+        self.place(Drawing { svg, extent, key: None }, at)
     }
 
-    fn place_sprite(&mut self, sprite: &Sprite, stage: &Stage, top: f64) -> Placement {
+    fn place_sprite(&mut self, sprite: &Sprite, side: &Side, previous: Option<&Vec<Placement>>) -> Placement {
+        let stage = &side.stage;
         let drawing = Drawing { svg: sprite.svg.to_string(), extent: extent(sprite, stage), key: Some(sprite.key) };
-        let at = self.glided(sprite.key, sprite.at * stage.zoom + Point { x: 0.0, y: top });
-        self.place(drawing.zoomed(stage.zoom), at)
+        let at = glided(previous, sprite.key, sprite.at * stage.zoom + side.corner());
+        Placement { is_own: side.is_own, ..self.place(drawing.zoomed(stage.zoom), at) }
     }
 
-    fn place_arc(&mut self, arc: &Arc, stage: &Stage, top: f64) -> Placement {
+    fn place_arc(&mut self, arc: &Arc, side: &Side) -> Placement {
         let extent = Area::around(ORIGIN, (8.0, 8.0)).grown(arc.radius);
         let circle = Drawing { svg: arc.circle(), extent, key: Some(Key::Arcs) };
-        let at = arc.centre * stage.zoom + Point { x: 0.0, y: top };
-        Placement { share: arc.share, ..self.place(circle.zoomed(stage.zoom), at) }
-    }
-
-    /// An item of the subject takes a few frames to reach its new position.
-    fn glided(&self, key: Key, target: Point) -> Point {
-        if !matches!(key, Key::Item(_) | Key::Queued(..)) {
-            return target;
-        }
-
-        let previous = self.frames.last().and_then(|frame| frame.iter().find(|it| it.key == Some(key)));
-        match previous {
-            Some(from) if (target - from.at).length() > 2.0 => from.at.towards(target, GLIDE),
-            _ => target,
-        }
+        let at = arc.centre * side.stage.zoom + side.corner();
+        Placement { share: arc.share, ..self.place(circle.zoomed(side.stage.zoom), at) }
     }
 
     fn place(&mut self, drawing: Drawing, at: Point) -> Placement {
@@ -131,7 +138,19 @@ impl<'a> Animation<'a> {
         if index == self.drawings.len() {
             self.drawings.push(drawing);
         }
-        Placement { drawing: index, at, key, share: 1.0 }
+        Placement { drawing: index, at, key, is_own: true, share: 1.0 }
+    }
+}
+
+/// An item of the subject takes a few frames to reach its new position.
+fn glided(previous: Option<&Vec<Placement>>, key: Key, target: Point) -> Point {
+    if !matches!(key, Key::Item(_) | Key::Queued(..)) {
+        return target;
+    }
+
+    match previous.and_then(|frame| frame.iter().find(|it| it.key == Some(key))) {
+        Some(from) if (target - from.at).length() > 2.0 => from.at.towards(target, GLIDE),
+        _ => target,
     }
 }
 

@@ -74,7 +74,7 @@ impl Animation<'_> {
 
 fn layer(key: Option<Key>) -> u8 {
     match key {
-        None | Some(Key::Subject) => 0,
+        None | Some(Key::Subject | Key::Zones) => 0,
         Some(Key::Item(_)) => 1,
         Some(Key::Message(_)) => 3,
         Some(Key::Node(_)) => 4,
@@ -101,7 +101,7 @@ impl Track {
     /// Another sprite must wait for one hidden frame, in which the element moves to its position.
     fn accepts(&self, (frame, placement): Sample) -> bool {
         let (last_frame, last) = self.last();
-        let is_free = last_frame + usize::from(last.key != placement.key) < frame;
+        let is_free = last_frame + usize::from((last.key, last.is_own) != (placement.key, placement.is_own)) < frame;
         is_free && (!self.is_arc() || last.at == placement.at)
     }
 

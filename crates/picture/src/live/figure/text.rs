@@ -1,10 +1,13 @@
 //! The text above and below the picture.
 
-use super::Figure;
+use super::{Figure, SIDE_PX, Side};
+use crate::flow::Point;
 use crate::svg::{self, Style};
 use crate::text_metrics::BOLD;
 use crate::wrapping::wrapped_by_phrase;
-use faultline_figure::live::{Moment, Status};
+use faultline_figure::composition::ControlKind;
+use faultline_figure::live::{Grade, Moment, Status};
+use faultline_sim::time::Instant;
 use faultline_sim::trace::EventIndex;
 use faultline_text::Text;
 
@@ -13,6 +16,7 @@ const LINE_PX: f64 = 22.0;
 const TITLE: Style = Style { class: "caption", size: 16.0 * BOLD };
 const CAPTION: Style = Style { class: "start", size: 15.0 };
 const VIOLATION: Style = Style { class: "caption violation", ..TITLE };
+const HELD: Style = Style { class: "caption holds", ..TITLE };
 const UNMET: Style = Style { class: "caption unmet", ..TITLE };
 
 /// Lines of text across the figure.
@@ -26,15 +30,60 @@ impl Block {
         Block::of(&[(TITLE, figure.title)], figure.width)
     }
 
-    /// The latest caption and what has gone wrong.
-    pub fn footer(figure: &Figure, event: EventIndex, moment: &Moment) -> Block {
-        let caption = moment.captions.last().map_or("", |caption| caption.text.in_language(figure.language));
-        let (style, verdict) = match Status::of(figure.run, figure.pace, event) {
+    /// The text that belongs to one picture, each with its corner. The pictures end at `bottom`.
+    pub fn around(
+        figure: &Figure,
+        side: &Side,
+        (event, now): (EventIndex, Instant),
+        moment: &Moment,
+        bottom: f64,
+    ) -> Vec<(Block, Point)> {
+        let (style, verdict) = match Status::of(side.run, &side.pace, event) {
             Status::Healthy => (CAPTION, Text::NONE),
             status @ Status::Violated(_) => (VIOLATION, status.text()),
             status => (UNMET, status.text()),
         };
-        Block::of(&[(CAPTION, caption), (style, verdict.in_language(figure.language))], figure.width)
+        let verdict = verdict.in_language(figure.language);
+
+        let mut blocks = Vec::new();
+        if let Some(label) = side.label {
+            let mut svg = String::new();
+            let room = side.area.width - 2.0 * MARGIN_PX;
+            Style::NAME.write(&mut svg, (MARGIN_PX, LINE_PX), label.in_language(figure.language), room);
+            style.write(&mut svg, (MARGIN_PX, 2.0 * LINE_PX), verdict, room);
+            blocks.push((Block { svg, height: SIDE_PX }, Point { x: side.area.x, y: side.area.y - SIDE_PX }));
+        }
+        if side.is_own {
+            let own = (style, if side.label.is_some() { "" } else { verdict });
+            blocks.push((Block::footer(figure, now, moment, own), Point { x: 0.0, y: bottom }));
+        }
+        blocks
+    }
+
+    /// A try's sentence or else the latest caption, and what has gone wrong. A try ends with its outcome.
+    fn footer(figure: &Figure, now: Instant, moment: &Moment, verdict: (Style, &str)) -> Block {
+        let (sentence, outcome) = figure.played.map_or((Text::NONE, None), |played| played.said_at(now));
+        let sentence = sentence.in_language(figure.language);
+        let Some(outcome) = outcome else {
+            let narrates = !figure.run.is_composed()
+                || figure.run.composition().has(&ControlKind::Narration)
+                || figure.played.is_some();
+            let caption = moment.captions.last().filter(|_| narrates && sentence.is_empty());
+            let caption = caption.map_or(sentence, |caption| caption.text.in_language(figure.language));
+            return Block::of(&[(CAPTION, caption), verdict], figure.width);
+        };
+
+        let style = match outcome.grade {
+            Grade::Good => HELD,
+            Grade::Bad => VIOLATION,
+            _ => UNMET,
+        };
+        let headline = outcome.headline.in_language(figure.language);
+        let caveat = outcome.caveat().unwrap_or(Text::NONE);
+        Block::of(
+            &[(style, headline), (CAPTION, caveat.in_language(figure.language)), (CAPTION, sentence)],
+            figure.width,
+        )
     }
 
     fn of(paragraphs: &[(Style, &str)], width: f64) -> Block {

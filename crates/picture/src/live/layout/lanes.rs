@@ -4,7 +4,7 @@
 //! *Along* is the direction from lane to lane, and *across* the one within a lane.
 
 use super::grid::Reach;
-use super::{Layout, Problem, Role, Slot};
+use super::{Grid, Layout, Problem, Role, Slot, WIDE_PX_MIN};
 use crate::card;
 use crate::contents::Detail;
 use crate::flow::{Area, Point};
@@ -31,9 +31,7 @@ const WALL_PX: f64 = 22.0;
 const DETAIL_SCORES: [f64; Detail::ALL.len()] = [400.0, 385.0, 345.0, 300.0, 0.0];
 const DECLARED_SCORE: f64 = 90.0;
 const QUEUE_IN_FRONT_SCORE: f64 = 25.0;
-/// A wide picture reads from left to right.
 const LEFT_TO_RIGHT_SCORE: f64 = 40.0;
-const WIDE_PX_MIN: f64 = 560.0;
 const OVERFLOW_COST: f64 = 4.0;
 const OBSTACLE_COST: f64 = 50.0;
 const NO_LABEL_COST: f64 = 8.0;
@@ -68,7 +66,8 @@ pub(super) fn arrange(problem: Problem, nodes: &[NodeId]) -> Option<Layout> {
     let first_of_side = |node: &NodeId| nodes.iter().position(|other| problem.side(*other) == problem.side(*node));
     sort_by(&mut order, |one, other| first_of_side(one).cmp(&first_of_side(other)));
 
-    let divisions = problem.divisions(&order);
+    let is_fixed = problem.grid == Grid::Fixed && problem.sides.is_empty();
+    let divisions = if is_fixed { vec![problem.wrapped_tiers(&order, order.len())] } else { problem.divisions(&order) };
     let can_be_wide = problem.needs.iter().any(|need| need.has_queue || need.heights[0][1] < need.heights[0][0]);
     let mut candidates: Vec<Placed> = Vec::new();
     for (detail, best) in DETAIL_SCORES.iter().enumerate() {
@@ -76,7 +75,9 @@ pub(super) fn arrange(problem: Problem, nodes: &[NodeId]) -> Option<Layout> {
             break;
         }
         for (are_rows, is_wide) in [(false, false), (true, false), (false, true), (true, true)] {
-            if is_wide && !can_be_wide {
+            // An author's grid must not turn when a node is moved in it.
+            let is_turned = is_fixed && are_rows == (problem.field.width >= WIDE_PX_MIN);
+            if is_turned || (is_wide && !can_be_wide) {
                 continue;
             }
             for &breaks in &divisions {
@@ -86,7 +87,7 @@ pub(super) fn arrange(problem: Problem, nodes: &[NodeId]) -> Option<Layout> {
     }
 
     sort_by(&mut candidates, |one, other| other.score.total_cmp(&one.score));
-    if nodes.len() <= SEARCHED_NODES_MAX {
+    if nodes.len() <= SEARCHED_NODES_MAX && !is_fixed {
         for placed in candidates.iter_mut().take(REFINED_PLANS) {
             problem.refine(placed);
         }
@@ -272,7 +273,8 @@ impl Problem<'_> {
     /// What a plan shows, whatever its sizes.
     fn worth(&self, plan: &Plan) -> f64 {
         let mut score = DETAIL_SCORES[plan.detail];
-        if self.is_declared && plan.lanes().iter().all(|lane| self.tiers.iter().any(|tier| tier.nodes == **lane)) {
+        if self.grid != Grid::Free && plan.lanes().iter().all(|lane| self.tiers.iter().any(|tier| tier.nodes == **lane))
+        {
             score += DECLARED_SCORE;
         }
         if !plan.are_rows && self.field.width >= WIDE_PX_MIN {

@@ -14,6 +14,8 @@ use crate::contents::Detail;
 use crate::flow::{Area, Point};
 use faultline_sim::trace::NodeId;
 
+/// From this width on, a picture reads from left to right.
+pub(super) const WIDE_PX_MIN: f64 = 560.0;
 pub(super) const PEER_RADIUS_PX: f64 = 32.0;
 pub(super) const OWNER_RADIUS_PX: f64 = 24.0;
 pub(super) const CLIENT_RADIUS_PX: f64 = 21.0;
@@ -76,13 +78,22 @@ pub(super) struct Need {
     pub heights: [[f64; 2]; Detail::ALL.len()],
 }
 
+/// How far the lanes must be the tiers.
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum Grid {
+    Free,
+    /// A sandbox's is kept if it fits well.
+    Preferred,
+    /// An author's gives way only to a partition.
+    Fixed,
+}
+
 #[derive(Clone, Copy)]
 pub(super) struct Problem<'a> {
     /// For each node.
     pub needs: &'a [Need],
     pub tiers: &'a [Tier],
-    /// Whether the tiers are a sandbox's grid, which is kept if it fits.
-    pub is_declared: bool,
+    pub grid: Grid,
     pub links: &'a [[NodeId; 2]],
     /// Of a partition that has all nodes. Empty without one.
     pub sides: &'a [Vec<NodeId>],
@@ -99,6 +110,20 @@ pub(super) struct Layout {
     pub walls: Vec<[Point; 2]>,
     /// The unit vector from lane to lane, unless the nodes are in a circle.
     pub axis: Option<Point>,
+}
+
+impl Layout {
+    /// Whether a message's label fits between any two nodes that are above each other in neighbouring lanes.
+    pub fn has_room_for_labels(&self) -> bool {
+        const GAP_PX_MIN: f64 = 44.0;
+        let are_rows = self.axis.is_some_and(|axis| axis.y != 0.0);
+        let placed = || self.slots.iter().filter(|slot| slot.is_placed());
+        let is_clear_above = |upper: &Slot, lower: &Slot| {
+            upper.centre.y >= lower.centre.y
+                || lower.extent().y - upper.extent().y - upper.extent().height >= GAP_PX_MIN
+        };
+        !are_rows || placed().all(|upper| placed().all(|lower| is_clear_above(upper, lower)))
+    }
 }
 
 impl Shape {
@@ -155,7 +180,12 @@ impl Card {
 }
 
 impl Slot {
-    const UNPLACED: Slot = Slot { centre: ORIGIN, shape: Shape::Peer };
+    /// Far outside the picture, where it is in nothing's way.
+    pub const UNPLACED: Slot = Slot { centre: Point { x: -1e5, y: -1e5 }, shape: Shape::Peer };
+
+    pub fn is_placed(&self) -> bool {
+        self.centre != Slot::UNPLACED.centre
+    }
 
     pub fn body(&self) -> Area {
         self.shape.body().moved(self.centre)
@@ -181,6 +211,7 @@ impl Slot {
 
     fn touches(&self, other: &Slot) -> bool {
         match (self.shape, other.shape) {
+            _ if !self.is_placed() => false,
             (Shape::Owner, Shape::Owner) => (self.centre - other.centre).length() < 2.0 * OWNER_RADIUS_PX,
             _ => self.extent().meets(&other.extent()),
         }

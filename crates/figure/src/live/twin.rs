@@ -1,0 +1,50 @@
+//! The second run of a composed pair: the same inputs under other settings.
+
+use super::Guide;
+use crate::ShownRun;
+use crate::composition::{Settings, TryKind};
+use faultline_sim::driver::Limits;
+use faultline_text::{Text, say};
+
+/// It is simulated again for every input, on the main thread.
+const EVENTS_MAX: u32 = 20_000;
+
+pub struct Twin {
+    pub run: ShownRun,
+    /// Whether it stands before the figure's own run, as a bug does before its fix.
+    pub is_first: bool,
+    /// What distinguishes the figure's own run, and what distinguishes this one.
+    pub labels: [Text; 2],
+}
+
+impl Twin {
+    /// That of the try in progress, or else the figure's. `None` if there is none, or if its settings conflict.
+    pub fn of(own: &ShownRun, guide: Option<&Guide>) -> Option<Twin> {
+        let script = guide.map(Guide::script).filter(|script| !script.beside.is_empty());
+        let settings = script.map_or(&own.composition().beside, |script| &script.beside);
+        if settings.is_empty() {
+            return None;
+        }
+
+        let mut scenario = own.scenario.clone();
+        for (key, value) in settings {
+            scenario.set(key, *value);
+        }
+        if scenario.protocol.conflict(&scenario.values).is_some() {
+            return None;
+        }
+
+        let run = ShownRun::within(scenario, Limits { events_max: EVENTS_MAX, ..Limits::default() });
+        let labels = [own, &run].map(|run| label(run, settings));
+        Some(Twin { run, is_first: script.is_some_and(|script| script.kind == TryKind::Fix), labels })
+    }
+}
+
+fn label(run: &ShownRun, settings: &Settings) -> Text {
+    let parameters = run.scenario.protocol.parameters().iter();
+    let differing = parameters.filter(|parameter| settings.iter().any(|(key, _)| *key == parameter.key));
+    Text::list(differing.filter_map(|parameter| {
+        let (name, value) = (&parameter.name, parameter.named(run.scenario.values.get(parameter.key)?));
+        Some(say!("{name}: {value}", "{}：{}", name.zh, value.zh))
+    }))
+}

@@ -1,0 +1,53 @@
+//! An author's zones: a dashed frame around some nodes, with its name.
+
+use super::geometry::ORIGIN;
+use super::{Key, Source, Sprite};
+use crate::flow::Area;
+use crate::svg::{self, Style};
+use faultline_figure::ShownRun;
+use faultline_sim::trace::NodeId;
+
+const PADDING_PX: f64 = 7.0;
+const NAME_PX: f64 = 18.0;
+
+/// The part of the field that leaves room for frames around the nodes in it.
+pub(super) fn inside(run: &ShownRun, field: Area) -> Area {
+    if run.composition().zones.is_empty() {
+        return field;
+    }
+    Area {
+        x: field.x + PADDING_PX,
+        width: field.width - 2.0 * PADDING_PX,
+        height: field.height - NAME_PX - PADDING_PX,
+        ..field
+    }
+}
+
+pub(super) fn draw(source: &Source) -> Option<Sprite> {
+    let slots = &source.layout.slots;
+    let mut text = String::new();
+    for zone in &source.run.composition().zones {
+        let members: Vec<NodeId> = zone.nodes.iter().filter_map(|id| source.run.topology.named(id)).collect();
+        let placed = members.iter().map(|node| slots[node.index()]).filter(|slot| slot.is_placed());
+        let extents: Vec<Area> = placed.map(|slot| slot.extent()).collect();
+        let Some(whole) = extents.iter().copied().reduce(enclosing) else { continue };
+
+        // One frame must not seem to have a node that is outside the zone.
+        let mut others = slots.iter().zip(0..=u8::MAX).filter(|(_, node)| !members.contains(&NodeId(*node)));
+        let areas = if others.any(|(slot, _)| slot.body().meets(&whole)) { extents } else { vec![whole] };
+        for area in areas.into_iter().map(|area| area.grown(PADDING_PX)) {
+            let frame = Area { height: area.height + NAME_PX - PADDING_PX / 2.0, ..area };
+            svg::rect(&mut text, "zone", frame, 10.0);
+            let corner = (frame.x + PADDING_PX, frame.y + frame.height - 6.0);
+            Style::KEY.write(&mut text, corner, zone.name.in_language(source.language), frame.width - 2.0 * PADDING_PX);
+        }
+    }
+    (!text.is_empty()).then(|| Sprite::new(Key::Zones, ORIGIN, &text))
+}
+
+fn enclosing(one: Area, other: Area) -> Area {
+    let (x, y) = (one.x.min(other.x), one.y.min(other.y));
+    let right = (one.x + one.width).max(other.x + other.width);
+    let bottom = (one.y + one.height).max(other.y + other.height);
+    Area { x, y, width: right - x, height: bottom - y }
+}

@@ -1,0 +1,149 @@
+//! Recording tries, and writing their sentences.
+
+use super::controls::{Setting, setting_select};
+use super::{Editing, Recorder, button, field, section};
+use crate::ui::environment;
+use crate::ui::figure::switches::checkbox;
+use faultline_figure::composition::change::{Change, Sentence};
+use faultline_figure::composition::{Entry, Recording, Try, TryKind};
+use faultline_figure::edits::FigureEdit;
+use faultline_state::live::{Command, words};
+use faultline_state::{Action, ScenarioEdit};
+use faultline_text::{Text, say};
+use yew::prelude::*;
+
+/// What fits in a phone's row of tabs.
+const TRIES_MAX: usize = 5;
+const STOP_ID: &str = "stop-recording";
+
+pub(super) fn view(editing: &Editing, recorder: &Recorder) -> Html {
+    let app = &editing.app;
+    let run = &app.state.player.run;
+    let entries =
+        run.stored_edits().and_then(|edits| edits.description.get("try")).map_or(&[][..], |list| &list.entries);
+    let tries = run.composition().tries.iter().zip(entries);
+    let has_room = entries.len() < TRIES_MAX;
+    let ends_broken = tries.clone().next_back().is_some_and(|(last, _)| last.kind == TryKind::Break);
+
+    let on_record = {
+        let (editing, recorder) = (editing.clone(), recorder.clone());
+        move |_| {
+            editing.then(Action::Live(Command::StartBlank));
+            recorder.set(Some(editing.app.state.player.run.scenario.values.clone()));
+            gloo::timers::callback::Timeout::new(0, || environment::focus(STOP_ID)).forget();
+        }
+    };
+    let contents = html! {
+        <>
+            <>{ for tries.enumerate().map(|(index, (script, entry))| form(editing, index, script, entry)) }</>
+            if ends_broken && has_room { <Fix editing={editing.clone()} /> }
+            <p class="composer-buttons">
+                <button class="button" id="record-try" disabled={!has_room} onclick={on_record}>
+                    { app.text(&Text::new("● Record a try", "● 录制实验")) }
+                </button>
+                if !entries.is_empty() {
+                    { button(editing, "remove-try", &Text::new("Remove the last", "删除最后一个"), Change::RemoveLastTry) }
+                }
+            </p>
+        </>
+    };
+    section(editing, &words::TRIES, contents)
+}
+
+/// Below the picture, while a try is recorded.
+pub(super) fn stop_buttons(editing: &Editing, recorder: &Recorder) -> Html {
+    let stop = |keeps: bool| {
+        let (editing, recorder) = (editing.clone(), recorder.clone());
+        move |_: MouseEvent| {
+            let Some(before) = (*recorder).clone() else { return };
+            let player = &editing.app.dispatcher.state().player;
+            if keeps {
+                let recording = Recording::of(&player.run, before.clone(), player.position().instant);
+                editing.apply(&[FigureEdit::Compose(Change::AddTry(recording))]);
+            }
+
+            // The figure keeps the settings that it had. The try has its own.
+            editing.then(Action::Live(Command::StartBlank));
+            for key in player.run.scenario.protocol.parameters().iter().map(|parameter| parameter.key) {
+                if let Some(value) = before.get(key).filter(|value| Some(*value) != player.run.scenario.values.get(key))
+                {
+                    editing.then(Action::Change(ScenarioEdit::Set(key, value)));
+                }
+            }
+            recorder.set(None);
+            gloo::timers::callback::Timeout::new(0, || environment::focus("record-try")).forget();
+        }
+    };
+
+    let app = &editing.app;
+    html! {
+        <p class="composer-buttons">
+            <button class="button first" id={STOP_ID} onclick={stop(true)}>{ app.text(&Text::new("■ Stop and keep the try", "■ 停止并保存实验")) }</button>
+            <button class="button" id="cancel-recording" onclick={stop(false)}>{ app.text(&words::CANCEL) }</button>
+        </p>
+    }
+}
+
+fn form(editing: &Editing, index: usize, script: &Try, entry: &Entry) -> Html {
+    let text = |suffix: &str, name: Text, value: &Text, sentence: Sentence| {
+        let on_text = Callback::from(move |text| Change::Word(index, sentence, text));
+        field(editing, format!("try-{index}-{suffix}"), name, value, on_text)
+    };
+
+    let own = entry.get("step").map_or(&[][..], |list| &list.entries);
+    let repeated = script.steps.len().saturating_sub(own.len());
+    let mut fields = vec![text("name", Text::new("Name", "名称"), &script.name, Sentence::Name)];
+    if let Some(first) = script.steps.first().filter(|_| repeated > 0) {
+        fields.push(text(
+            "introduction",
+            Text::new("Before its steps", "开始时的说明"),
+            &first.instruction,
+            Sentence::Introduction,
+        ));
+    }
+    for (number, (step, entry)) in script.steps[repeated..].iter().zip(own).enumerate() {
+        let deed = entry.entries.iter().find(|it| !["wait", "say", "for"].contains(&it.key.as_str()));
+        let deed = deed.map(|it| format!("{} {}", it.key, it.word.as_deref().unwrap_or(""))).unwrap_or_default();
+        let position = repeated + number + 1;
+        let name = say!("Before step {position} ({deed})", "第 {position} 步之前（{deed}）");
+        fields.push(text(&format!("step-{number}"), name, &step.instruction, Sentence::Instruction(number)));
+    }
+    fields.push(text("result", Text::new("Under its outcome", "结果下方的说明"), &script.result, Sentence::Result));
+
+    html! {
+        <details class="figure-form" open=true>
+            <summary>{ index + 1 }{ "\u{a0}" }{ editing.app.text(&script.name) }</summary>
+            { fields.into_iter().collect::<Html>() }
+        </details>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+struct FixProps {
+    editing: Editing,
+}
+
+/// Adds a try that repeats the last one with a setting changed.
+#[component]
+fn Fix(FixProps { editing }: &FixProps) -> Html {
+    let chosen = use_state_eq(|| None::<Setting>);
+    let shows_bug = use_state_eq(|| false);
+    let on_choose = {
+        let chosen = chosen.clone();
+        Callback::from(move |setting| chosen.set(setting))
+    };
+    let on_toggle = {
+        let shows_bug = shows_bug.clone();
+        Callback::from(move |_| shows_bug.set(!*shows_bug))
+    };
+
+    let app = &editing.app;
+    let onclick = chosen.map(|setting| super::changing(editing, Change::AddFix { setting, shows_bug: *shows_bug }));
+    html! {
+        <div class="figure-form">
+            { setting_select(editing, "fix-setting", &Text::new("Fix it: the same steps, with", "修复：步骤不变，改为"), *chosen, on_choose) }
+            { checkbox(app, "fix-beside".to_owned(), &Text::new("Show the bug beside the fix", "把故障与修复并排显示"), *shows_bug, on_toggle) }
+            <p><button class="button" id="add-fix" disabled={onclick.is_none()} {onclick}>{ app.text(&Text::new("Add “Fix it”", "添加“修复”")) }</button></p>
+        </div>
+    }
+}
