@@ -129,6 +129,7 @@ pub const AREAS: &[Area] = &[
     Area {
         name: "sharing",
         tests: Tests::Browser(&[
+            "composer",
             "element",
             "embed",
             "embed-shape",

@@ -47,6 +47,7 @@ pub use faultline_lang::limits::SOURCE_BYTES;
 pub use faultline_lang::{Error, Location, System};
 pub use names::RECORD;
 pub use node::{Instance, ProgramNode};
+pub use parameters::BUILT_IN_KEYS;
 pub use payload::Item;
 pub use program::{ID, Program, changed_lines, compile, errors};
 pub use properties::NO_ERRORS;

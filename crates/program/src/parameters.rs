@@ -18,6 +18,9 @@ pub const FSYNC: Setting<Span> = time("fsync", Span::micros(1)..=DURATION_MAX, S
     .named("fsync time", "刷盘耗时")
     .help("How long it takes to sync durable fields to disk.", "持久化字段刷盘所需的时间。");
 
+/// Of the parameters that every program has.
+pub const BUILT_IN_KEYS: [&str; 2] = ["latency", "fsync"];
+
 pub fn parameter(declared: &faultline_lang::Parameter) -> Parameter {
     let key = names::key(&declared.name);
     let line = declared.at.line;

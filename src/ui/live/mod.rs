@@ -395,11 +395,12 @@ impl Live {
         self.canvas.follow(own, is_playing);
 
         if let Some(beside) = self.playback.beside().filter(|_| look.is_composed()) {
+            let outcome = self.playback.outcome_beside();
             let other = Shown {
                 run: &beside.run,
                 scene: &beside.scene,
                 moment: &beside.moment,
-                outcome: None,
+                outcome: outcome.as_ref(),
                 has_buttons: false,
                 ..own
             };

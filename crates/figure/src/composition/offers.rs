@@ -2,6 +2,7 @@
 
 use super::{Button, Command, Control, ControlKind, Target};
 use crate::ShownRun;
+use faultline_program::BUILT_IN_KEYS;
 use faultline_protocol::{CustomFault, Parameter, ParameterKind, Value};
 use faultline_scenario::Scenario;
 use faultline_sim::time::Span;
@@ -53,12 +54,13 @@ pub(super) fn offered_beside(own: &[Control], scenario: &Scenario) -> Vec<Contro
     all
 }
 
-/// A program's actions, and the parameters of a user's own.
+/// A program's actions, and the parameters that a user's own declares.
 pub(super) fn of_program(scenario: &Scenario) -> Vec<Control> {
     let protocol = scenario.protocol;
     let topology = protocol.topology(&scenario.values);
     let actions = protocol.custom_faults().iter().filter_map(|action| operation(action, &topology));
-    actions.chain(protocol.parameters().iter().filter(|_| scenario.own_source().is_some()).map(setting)).collect()
+    let is_declared = |it: &&Parameter| scenario.own_source().is_some() && !BUILT_IN_KEYS.contains(&it.key);
+    actions.chain(protocol.parameters().iter().filter(is_declared).map(setting)).collect()
 }
 
 /// The key of its parameter or of its first operation. A second button for one operation also has the node and the arguments.

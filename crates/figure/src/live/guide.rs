@@ -120,6 +120,11 @@ impl Guide {
         Some(Stop { at, message, text, choice: None, outcome })
     }
 
+    /// How the same try stands in the run beside it.
+    pub fn outcome_in(&self, run: &ShownRun, at: Instant) -> Option<Outcome> {
+        Outcome::of(run, self.script(), at)
+    }
+
     /// Whether its steps follow each other without the user.
     pub fn plays_by_itself(&self) -> bool {
         self.script().kind == TryKind::Work

@@ -58,6 +58,8 @@ const ZOOM_STEP: f64 = 0.9;
 const SIDE_PX_MIN: f64 = 160.0;
 /// The heights that a composed figure chooses from.
 const HEIGHTS_PX: [f64; 6] = [180.0, 240.0, 300.0, 360.0, 440.0, 540.0];
+/// Room for messages, and for contents that only a fault brings.
+const SPARE_PX: f64 = 40.0;
 const BEGINNING_EVENTS: u32 = 1_000;
 /// How far a tap may miss a message, and a link.
 const MESSAGE_REACH_PX: f64 = 20.0;
@@ -229,7 +231,7 @@ impl Stage {
             let layout = tall.system.arrange(&[], zones::inside(run, Area { x: 0.0, y: 0.0, width, height: *height }));
             layout.is_some_and(|layout| layout.detail <= tall.layout.detail.max(1) && layout.has_room_for_labels())
         };
-        lower.into_iter().find(shows_all).map_or(tallest, |height| (height + below).min(tallest).round())
+        lower.into_iter().find(shows_all).map_or(tallest, |height| (height + SPARE_PX + below).min(tallest).round())
     }
 
     /// `hidden` is `None` for the nodes that are hidden at the start.

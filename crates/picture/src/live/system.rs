@@ -67,6 +67,9 @@ impl System {
         if !run.scenario.values.is_sandbox() && !run.is_composed() {
             system.add_links(system.links_in(run).into_iter());
         }
+        if own.is_some() && !run.scenario.values.is_sandbox() {
+            system.link_namesakes(run);
+        }
         let plain = variants.first().filter(|plain| plain.scenario.values != run.scenario.values).and_then(sample);
         system.planned_links = plain.as_ref().map_or_else(|| system.links.clone(), |plain| system.links_in(plain));
         if let Some(played) = plain.or(own) {
@@ -149,6 +152,19 @@ impl System {
             }
         }
         links
+    }
+
+    /// One request reaches one of several workers, but any of them could have had it.
+    fn link_namesakes(&mut self, run: &ShownRun) {
+        let nodes = (0..run.topology.nodes.len() as u8).map(NodeId);
+        let idle: Vec<NodeId> = nodes.filter(|node| self.links.iter().all(|link| !link.contains(node))).collect();
+        for (from, to) in self.links.clone().into_iter().flat_map(|[one, other]| [(one, other), (other, one)]) {
+            for &twin in &idle {
+                if tiers::are_namesakes(run, twin, from) && !tiers::are_namesakes(run, from, to) {
+                    insert(&mut self.links, links::between(twin, to));
+                }
+            }
+        }
     }
 
     pub(crate) fn add_links(&mut self, links: impl Iterator<Item = Link>) {

@@ -96,7 +96,7 @@ fn nodes(run: &ShownRun) -> impl Iterator<Item = NodeId> {
 }
 
 /// Whether two nodes have the same title, apart from a number.
-fn are_namesakes(run: &ShownRun, one: NodeId, other: NodeId) -> bool {
+pub(super) fn are_namesakes(run: &ShownRun, one: NodeId, other: NodeId) -> bool {
     let [one, other] = [one, other].map(|node| run.topology.nodes.get(node.index()));
     let [one, other] = [one, other].map(|node| Some(node?.title.en.trim_end_matches(|it: char| it.is_ascii_digit())));
     one.is_some() && one == other

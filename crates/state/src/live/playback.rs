@@ -268,6 +268,12 @@ impl Playback {
         self.waiting_at()?.outcome.as_ref()
     }
 
+    /// The same in the run beside it.
+    pub fn outcome_beside(&self) -> Option<Outcome> {
+        let result = self.waiting_at().filter(|stop| stop.outcome.is_some())?;
+        self.guide.as_ref()?.outcome_in(&self.beside.as_ref()?.run, result.at)
+    }
+
     /// A guide that is ahead of the reducer has no stop until its run arrives.
     fn lead(&mut self, guide: Option<Guide>) {
         if self.run.is_composed() {
@@ -298,7 +304,8 @@ impl Playback {
 
     /// Brings the run beside this one to the playhead's time. Returns whether it has reached another event.
     pub fn move_beside(&mut self) -> bool {
-        let now = self.now();
+        // The conversion from a position rounds, but both runs must reach a try's stop.
+        let now = self.waiting_at().map_or_else(|| self.now(), |stop| stop.at);
         self.beside.as_mut().is_some_and(|beside| beside.reach(now))
     }
 

@@ -64,7 +64,8 @@ impl Side<'_> {
 
     fn shot(&mut self, figure: &Figure, event: EventIndex, now: Instant) -> (Shot, Moment) {
         let moment = self.observer.moment(self.run, event);
-        self.stage.mark(figure.played.filter(|_| self.is_own).and_then(|played| played.said_at(now).1));
+        let ended = figure.played.filter(|played| played.end() <= now);
+        self.stage.mark(ended.and_then(|played| played.guide.outcome_in(self.run, played.end())).as_ref());
         (self.stage.shot(self.run, &self.run.scene(event), &moment), moment)
     }
 }
