@@ -304,3 +304,9 @@ mod release {
         assert!(says("load=10000&on=index,cache,split,replicas,shard").contains("the shop keeps up"));
     }
 }
+
+#[test]
+fn an_old_link_has_its_read_replicas() {
+    let old = design("on=split,copies&copies=4&order-copies=1&patience=5");
+    assert_eq!(old.to_string(), "1/shop?on=split,replicas&timeout=5&replicas=4&order-replicas=1");
+}

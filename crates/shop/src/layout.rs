@@ -115,8 +115,8 @@ impl Layout<'_> {
             TierKind::Servers(Data::Goods) => "servers",
             TierKind::Servers(Data::Orders) => "order-servers",
             TierKind::Database(Data::Orders) if self.0.has(Technique::Shard) => "shards",
-            TierKind::Copies(Data::All | Data::Goods) => "copies",
-            TierKind::Copies(Data::Orders) => "order-copies",
+            TierKind::Copies(Data::All | Data::Goods) => "replicas",
+            TierKind::Copies(Data::Orders) => "order-replicas",
             _ => return None,
         })
     }

@@ -1,5 +1,6 @@
 //! A hidden node still runs. It comes back once the story cannot be told without it.
 
+use super::{Command, key_of};
 use crate::ShownRun;
 use crate::live::violations;
 use faultline_sim::fault::Fault;
@@ -10,9 +11,6 @@ impl ShownRun {
     pub fn hidden_at(&self, event: EventIndex) -> Vec<NodeId> {
         let mut hidden: Vec<NodeId> =
             self.composition().hidden.iter().filter_map(|id| self.topology.named(id)).collect();
-        if hidden.is_empty() {
-            return hidden;
-        }
 
         let end = self.end_of(event);
         for (fault, steps) in self.scenario.faults.iter().zip(&self.trace.injected) {
@@ -32,11 +30,19 @@ impl ShownRun {
         hidden
     }
 
-    fn struck_by(&self, fault: &Fault) -> Vec<NodeId> {
+    /// Whether a custom fault is part of the system's normal work.
+    fn is_request(&self, key: &str) -> bool {
         let protocol = self.scenario.protocol;
-        let is_request = |key| protocol.source().is_some() || protocol.operations().iter().any(|it| it.key == key);
+        let has_button = self.unedited().composition().buttons().any(|button| match &button.command {
+            Command::Do(operations) => operations.iter().any(|operation| key_of(operation) == key),
+            _ => false,
+        });
+        has_button || protocol.operations().iter().any(|operation| operation.key == key)
+    }
+
+    fn struck_by(&self, fault: &Fault) -> Vec<NodeId> {
         match fault {
-            Fault::CustomFault { key, .. } if is_request(*key) => Vec::new(),
+            Fault::CustomFault { key, .. } if self.is_request(key) => Vec::new(),
             Fault::Partition { groups, .. } if groups.iter().all(|group| group.len() == 1) => groups.concat(),
             Fault::Partition { groups, .. } => {
                 groups.iter().min_by_key(|group| group.len()).cloned().unwrap_or_default()

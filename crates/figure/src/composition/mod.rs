@@ -210,6 +210,11 @@ pub(crate) enum Gauge {
     Backlog(String),
 }
 
+/// The key in an operation such as `c1:write.2`.
+fn key_of(operation: &str) -> &str {
+    operation.split([':', '.']).nth(1).unwrap_or(operation)
+}
+
 impl Composition {
     /// `origin` is the sandbox as it opens.
     pub fn of_sandbox(sandbox: &Sandbox, origin: &Scenario) -> Result<Composition, Problem> {

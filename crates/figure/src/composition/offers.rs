@@ -1,6 +1,6 @@
 //! The controls that an author can list, and their IDs.
 
-use super::{Button, Command, Control, ControlKind, Target};
+use super::{Button, Command, Control, ControlKind, Target, key_of};
 use crate::ShownRun;
 use faultline_program::BUILT_IN_KEYS;
 use faultline_protocol::{CustomFault, Parameter, ParameterKind, Value};
@@ -73,7 +73,7 @@ pub(super) fn id_of(kind: &ControlKind, earlier: &[Control]) -> String {
     match command {
         Some(Command::Do(operations)) => {
             let whole = operations.first().map_or("", String::as_str);
-            let key = whole.split([':', '.']).nth(1).unwrap_or(whole);
+            let key = key_of(whole);
             if earlier.iter().any(|control| control.id == key) { whole } else { key }.to_owned()
         }
         Some(Command::Crash(target)) => format!("crash:{}", target.word()),

@@ -220,12 +220,12 @@ impl<'a> Reader<'a> {
     fn operation(&mut self, entry: &'a Entry) -> Read<'a, String> {
         let text = entry.str()?;
         let form = || (entry, Text::new("write an operation as `node:operation`", "操作应写成 `节点:操作`"));
-        let (node, call) = text.split_once(':').ok_or_else(form)?;
+        let (node, _) = text.split_once(':').ok_or_else(form)?;
         self.named(entry, node);
 
         let protocol = self.scenario.protocol;
         let keys: Vec<&str> = protocol.operations().iter().chain(protocol.custom_faults()).map(|it| it.key).collect();
-        let key = call.split_once('.').map_or(call, |(key, _)| key);
+        let key = super::key_of(text);
         if !keys.contains(&key) {
             return Err((entry, unknown(key, Text::new("operation", "操作"), &keys)));
         }

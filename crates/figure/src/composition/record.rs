@@ -3,7 +3,7 @@
 use super::Entry;
 use super::change::query;
 use crate::ShownRun;
-use crate::live::{halfway, violations};
+use crate::live::{Pace, Status, halfway, violations};
 use faultline_protocol::Values;
 use faultline_scenario::notation::Notation;
 use faultline_sim::fault::{Fault, InjectionPoint};
@@ -39,7 +39,11 @@ impl Recording {
         let violation = violations(run).min_by_key(|(event, property)| (Some(property.id) != asked, *event));
         let end = violation.map_or(now, |(event, _)| now.max(run.trace.event(event).at));
         let has_only_operations = inputs.iter().all(|(_, fault)| matches!(fault, Fault::CustomFault { .. }));
-        let kind = match violation {
+        let failure = match Status::of(run, &Pace::of(run), run.len().saturating_sub(1)) {
+            Status::Stuck(property) if violation.is_none() => Some(property),
+            _ => violation.map(|(_, property)| property),
+        };
+        let kind = match failure {
             Some(_) => "break",
             None if has_only_operations => "work",
             None => "recover",
@@ -55,10 +59,12 @@ impl Recording {
             entry.push(query("set", &settings));
         }
         entry.push(Entry::of_word("ends", end.since(since).max(Span::micros(1))));
-        entry.extend(violation.map(|(_, property)| property.id).or(asked).map(|id| Entry::of_word("about", id)));
-        match violation {
-            Some((event, _)) => entry.push(Entry::of_word("focus", run.topology.name(run.trace.event(event).node))),
-            None => entry.push(Entry::of_entries("fails", Vec::new())),
+        entry.extend(failure.map(|property| property.id).or(asked).map(|id| Entry::of_word("about", id)));
+        if let Some((event, _)) = violation {
+            entry.push(Entry::of_word("focus", run.topology.name(run.trace.event(event).node)));
+        }
+        if kind == "recover" {
+            entry.push(Entry::of_entries("fails", Vec::new()));
         }
         entry.push(Entry::of_entries("step", steps));
         Recording { entry: Entry::of_entries("", entry), values_before }

@@ -2,7 +2,7 @@
 
 use super::controls::{Choice, operation};
 use super::input::{Input, NOW};
-use super::outcome::{Outcome, first_violation, worst_moment};
+use super::outcome::{Outcome, settled, worst_moment};
 use super::pace::{Pace, idle_at};
 use crate::ShownRun;
 use crate::composition::{Command, Composition, ControlKind, Deed, Try, TryKind, Wait};
@@ -109,9 +109,9 @@ impl Guide {
         if script.kind == TryKind::Break && message.is_none() {
             at = worst_moment(run, script, self.since, at).unwrap_or(at);
         }
-        // No test has checked an author's try, which must not pass just because it ends early.
+        // No test has checked an author's try, which must neither pass nor fail just because it ends early.
         if self.composition.has_own_tries() {
-            at = at.max(first_violation(run, script).unwrap_or(at));
+            at = settled(run, script, at).unwrap_or(at);
         }
 
         let outcome = Outcome::of(run, script, at);

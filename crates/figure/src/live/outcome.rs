@@ -88,8 +88,18 @@ pub(super) fn worst_moment(run: &ShownRun, script: &Try, from: Instant, to: Inst
     first_violation(run, script).filter(|at| (from..=to).contains(at))
 }
 
-/// Of the try's property.
-pub(super) fn first_violation(run: &ShownRun, script: &Try) -> Option<Instant> {
+/// When the try's property is next as it is at the end of the run, unless it is so already.
+pub(super) fn settled(run: &ShownRun, script: &Try, now: Instant) -> Option<Instant> {
+    let result = verdict(run, script.property?)?;
+    if result.property.kind == PropertyKind::Always {
+        return first_violation(run, script).filter(|at| *at > now);
+    }
+
+    let next = result.turns.iter().map(|turn| run.trace.event(*turn).at).find(|at| *at > now);
+    next.filter(|_| holds_at(result, run, now) != (result.verdict == Verdict::Holds))
+}
+
+fn first_violation(run: &ShownRun, script: &Try) -> Option<Instant> {
     let (event, _) = violations(run).find(|(_, property)| Some(property.id) == script.property)?;
     Some(run.trace.event(event).at)
 }

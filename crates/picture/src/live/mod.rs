@@ -228,7 +228,7 @@ impl Stage {
 
         let below = tall.size.1 - tall.field.height;
         let shows_all = |height: &f64| {
-            let layout = tall.system.arrange(&[], zones::inside(run, Area { x: 0.0, y: 0.0, width, height: *height }));
+            let layout = tall.system.arrange(&[], room_for_nodes(run, Area { x: 0.0, y: 0.0, width, height: *height }));
             layout.is_some_and(|layout| layout.detail <= tall.layout.detail.max(1) && layout.has_room_for_labels())
         };
         lower.into_iter().find(shows_all).map_or(tallest, |height| (height + SPARE_PX + below).min(tallest).round())
@@ -253,7 +253,7 @@ impl Stage {
             let (subject, field) = Subject::of(run, &first_scene, size, reading.load.is_some(), &hidden);
             let layout = match &subject {
                 Subject::Ring(ring) => ring.layout(),
-                _ => system.arrange(&[], zones::inside(run, field)),
+                _ => system.arrange(&[], room_for_nodes(run, field)),
             };
 
             // Magnifying the picture must not cost it any contents.
@@ -351,7 +351,9 @@ impl Stage {
         shown.retain(|link| link.iter().all(|end| layout.slots[end.index()].is_placed()));
 
         let mut ground = self.subject.draw(&source);
-        ground.extend(zones::draw(&source));
+        if !run.composition().zones.is_empty() {
+            ground.extend(zones::draw(&source));
+        }
         ground.extend(links::draw(&source, &shown));
         ground.extend(links::highlights(&source));
         let links = shown.into_iter().map(|[one, other]| ([one, other], routes.between(one, other))).collect();
@@ -392,7 +394,7 @@ impl Stage {
         }
 
         self.sides = sides.to_vec();
-        let room = zones::inside(run, self.field);
+        let room = room_for_nodes(run, self.field);
         if let Some(layout) = self.system.arrange(sides, room).or_else(|| self.system.arrange(&[], room)) {
             self.layout = layout;
         } else {
@@ -428,8 +430,16 @@ impl Stage {
     }
 }
 
+fn room_for_nodes(run: &ShownRun, field: Area) -> Area {
+    if run.composition().zones.is_empty() { field } else { zones::inside(field) }
+}
+
 /// The node that a try's outcome is about is never hidden.
 fn hidden_in(run: &ShownRun, scene: &Scene, focus: Option<NodeId>) -> Vec<NodeId> {
+    // The condition keeps the code for hiding out of the page's initial load.
+    if run.composition().hidden.is_empty() {
+        return Vec::new();
+    }
     let mut hidden = run.hidden_at(scene.event);
     hidden.retain(|node| Some(*node) != focus && ring::members(scene).all(|member| member != *node));
     hidden

@@ -4,17 +4,13 @@ use super::geometry::ORIGIN;
 use super::{Key, Source, Sprite};
 use crate::flow::Area;
 use crate::svg::{self, Style};
-use faultline_figure::ShownRun;
 use faultline_sim::trace::NodeId;
 
 const PADDING_PX: f64 = 7.0;
 const NAME_PX: f64 = 18.0;
 
 /// The part of the field that leaves room for frames around the nodes in it.
-pub(super) fn inside(run: &ShownRun, field: Area) -> Area {
-    if run.composition().zones.is_empty() {
-        return field;
-    }
+pub(super) fn inside(field: Area) -> Area {
     Area {
         x: field.x + PADDING_PX,
         width: field.width - 2.0 * PADDING_PX,
