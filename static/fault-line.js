@@ -111,8 +111,9 @@ span{display:inline-block;width:11px;height:13px;margin-right:10px;background:cu
 
     retheme() {
       // The colour of the post's text tells what is behind a composed figure, even if the post declares no scheme.
-      const [red, green] = getComputedStyle(this).color.match(/[\d.]+/g);
-      const isDark = /^ok|^color/.test(getComputedStyle(this).color) ? red > 0.5 : +red + 2 * green > 384;
+      const color = getComputedStyle(this).color;
+      const [first, green] = color.match(/[\d.]+/g) ?? [];
+      const isDark = color[0] === "r" ? +first + 2 * green > 384 : first > (color[0] === "l" ? 50 : 0.5);
       const given = this.getAttribute("theme");
       const theme = this.isComposed() && (given ?? "host") === "host" ? (isDark ? "dark" : "light") : given;
       this.style.colorScheme = theme === "host" ? "" : (theme ?? "light dark");

@@ -4,6 +4,7 @@ use super::Editing;
 use super::canvas::Selected;
 use super::field::Field;
 use faultline_figure::Resolved;
+use faultline_figure::composition::change::Change;
 use faultline_figure::draft::Draft;
 use faultline_figure::edits::BESIDE;
 use faultline_figure::edits::encoding::{NODE_NAME_MAX, TEXT_MAX};
@@ -23,7 +24,12 @@ const NOTE_ID: &str = "figure-note";
 
 /// The title and the text under it. An empty title is the run's question again.
 pub(super) fn captions(editing: &Editing, figure: &Resolved, caption: &Text) -> Html {
-    let on_title = |title: Text| vec![set_unless_empty(&title, Annotation::Title(title.clone()))];
+    // Only a composed figure keeps its heading through whatever is played in the preview.
+    let composes = figure.picture() == Picture::Live && !figure.run().scenario.values.is_sandbox();
+    let composing = move |changes: Vec<FigureEdit>| {
+        composes.then_some(FigureEdit::Compose(Change::Begin)).into_iter().chain(changes).collect::<Vec<_>>()
+    };
+    let on_title = move |title: Text| composing(vec![set_unless_empty(&title, Annotation::Title(title.clone()))]);
 
     // Removing the figure's own caption takes an edit.
     let has_own = figure.answer().is_some() || figure.hint().is_some() || figure.run().origin().is_some();
@@ -36,7 +42,7 @@ pub(super) fn captions(editing: &Editing, figure: &Resolved, caption: &Text) -> 
     let on_caption = move |caption: Text| {
         let is_unset = caption == Text::NONE && !has_own;
         let edit = Annotation::Caption(caption);
-        if is_unset { vec![FigureEdit::Unset(edit)] } else { written(edit, &run) }
+        composing(if is_unset { vec![FigureEdit::Unset(edit)] } else { written(edit, &run) })
     };
     html! {
         <>

@@ -24,7 +24,14 @@ pub(super) fn status(parts: &Parts) -> Html {
         let onclick = parts.on_click(Some(Message::Dispatch(Action::Live(command))));
         html! { <button class="button" id="explain" {onclick}>{ app.text(&name) }</button> }
     });
-    html! { <div class="live-verdict" role="status">{ headline(parts, look_of(status), &status.text(), button.unwrap_or_default()) }</div> }
+    // In a post, nobody has asked yet.
+    let is_idle =
+        matches!(status, Status::Healthy) && app.state.frame.embedded && !app.state.player.history.is_edited();
+    html! {
+        <div class="live-verdict" role="status">
+            if !is_idle { { headline(parts, look_of(status), &status.text(), button.unwrap_or_default()) } }
+        </div>
+    }
 }
 
 /// A status line's class and its sign.

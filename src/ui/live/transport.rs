@@ -61,7 +61,9 @@ impl Transport {
                 { self.playing(parts) }
                 { speeds(app) }
                 if is_editable(app) && is_free {
-                    { button(parts, "live-undo", words::UNDO, icon::UNDO, player.history.is_edited().then_some(Message::Dispatch(Action::Undo))) }
+                    if player.history.is_edited() || !app.state.frame.embedded {
+                        { button(parts, "live-undo", words::UNDO, icon::UNDO, player.history.is_edited().then_some(Message::Dispatch(Action::Undo))) }
+                    }
                     { button(parts, "start-over", START_OVER, icon::REPLAY, Some(Message::Dispatch(Action::Live(Command::StartOver)))) }
                 }
                 if is_free {

@@ -51,7 +51,7 @@ pub(crate) fn apply(description: &mut Description, change: &Change, run: &ShownR
     let composition = run.composition();
     let mut values = &run.scenario.values;
     match change {
-        Change::Begin if description.is_empty() => drop(controls(description, composition)),
+        Change::Begin if description.is_empty() => description.put(listing(composition)),
         Change::Begin => {}
         Change::Put(keys) => keys.entries.iter().for_each(|entry| description.put(entry.clone())),
         Change::RemoveLine(line) => remove_line(description, *line),
@@ -184,9 +184,13 @@ fn remove_line(description: &mut Description, line: usize) {
 /// The author's list, which begins as that of the controls that the figure has.
 fn controls<'a>(description: &'a mut Description, composition: &Composition) -> &'a mut Vec<Entry> {
     if description.get("controls").is_none() {
-        description.put(Entry::of_words("controls", composition.controls.iter().map(|control| &control.id)));
+        description.put(listing(composition));
     }
     list(description, "controls")
+}
+
+fn listing(composition: &Composition) -> Entry {
+    Entry::of_words("controls", composition.controls.iter().map(|control| &control.id))
 }
 
 fn position(composition: &Composition, id: &str) -> usize {

@@ -227,10 +227,7 @@ impl Composition {
         match scenario.sandbox().zip(scenario.origin) {
             // A test reads every sandbox.
             Some((sandbox, origin)) => Composition::of_sandbox(sandbox, &origin.scenario()).unwrap_or_default(),
-            None if scenario.protocol.source().is_some() => {
-                Composition { controls: offers::of_program(scenario), ..Composition::default() }
-            }
-            None => Composition::default(),
+            None => Composition { controls: offers::derived(scenario), ..Composition::default() },
         }
     }
 

@@ -38,11 +38,7 @@ pub(super) fn offered_beside(own: &[Control], scenario: &Scenario) -> Vec<Contro
 
     let mut further: Vec<Control> = operations.filter_map(|it| operation(it, &topology)).collect();
     further.extend(protocol.parameters().iter().map(setting));
-    for (id, name, kind) in GENERAL {
-        if is_sandbox || kind != ControlKind::Tries {
-            further.push(Control { id: id.to_owned(), name, kind });
-        }
-    }
+    further.extend(general().filter(|control| is_sandbox || control.kind != ControlKind::Tries));
     further.extend(topology.nodes.iter().flat_map(|node| faults_at(node.name)));
 
     let mut all = own.to_vec();
@@ -54,13 +50,26 @@ pub(super) fn offered_beside(own: &[Control], scenario: &Scenario) -> Vec<Contro
     all
 }
 
-/// A program's actions, and the parameters that a user's own declares.
-pub(super) fn of_program(scenario: &Scenario) -> Vec<Control> {
+/// Outside a sandbox: a program's actions, and the parameters that a user's own declares. A run without actions is watched.
+pub(super) fn derived(scenario: &Scenario) -> Vec<Control> {
     let protocol = scenario.protocol;
-    let topology = protocol.topology(&scenario.values);
-    let actions = protocol.custom_faults().iter().filter_map(|action| operation(action, &topology));
+    let mut controls = Vec::new();
+    if protocol.source().is_some() {
+        let topology = protocol.topology(&scenario.values);
+        controls.extend(protocol.custom_faults().iter().filter_map(|action| operation(action, &topology)));
+    }
+
+    let is_watched = controls.is_empty();
     let is_declared = |it: &&Parameter| scenario.own_source().is_some() && !BUILT_IN_KEYS.contains(&it.key);
-    actions.chain(protocol.parameters().iter().filter(is_declared).map(setting)).collect()
+    controls.extend(protocol.parameters().iter().filter(is_declared).map(setting));
+    if is_watched {
+        controls.extend(general().filter(|it| matches!(it.kind, ControlKind::Scrubber | ControlKind::Narration)));
+    }
+    controls
+}
+
+fn general() -> impl Iterator<Item = Control> {
+    GENERAL.into_iter().map(|(id, name, kind)| Control { id: id.to_owned(), name, kind })
 }
 
 /// The key of its parameter or of its first operation. A second button for one operation also has the node and the arguments.

@@ -3,6 +3,7 @@
 use super::{Guide, Outcome, Pace, Stop, horizon};
 use crate::ShownRun;
 use faultline_scenario::Scenario;
+use faultline_scenario::window::long_enough;
 use faultline_sim::driver::Limits;
 use faultline_sim::time::Instant;
 use faultline_text::Text;
@@ -66,5 +67,5 @@ fn simulate(scenario: Scenario, now: Instant) -> ShownRun {
     if scenario.values.is_sandbox() {
         return horizon::run_beyond(scenario, now);
     }
-    ShownRun::within(scenario, Limits { events_max: EVENTS_MAX, ..Limits::default() })
+    ShownRun::within(long_enough(scenario), Limits { events_max: EVENTS_MAX, ..Limits::default() })
 }
