@@ -87,6 +87,12 @@ limit("an iframe with its fault menu open", { ...embed, kilobytes: 1990 }, async
   await frame.locator(".popover").waitFor();
 });
 
+limit("a composed figure", { kilobytes: 2000, protocols: ["load-balancer"] }, async (page, site, context) => {
+  const link = "1/load-balancer-ring-sandbox?figure.hide=c,b1&figure.controls=virtual-nodes";
+  const frame = await embedded(page, site, context, `<fault-line src="${site.url}#${link}"></fault-line>`);
+  await frame.getByRole("slider").press("End");
+});
+
 limit("the untouched front page", { kilobytes: 490, protocols: [], ...phone }, async (page, site) => {
   await page.goto(site.url);
   await started(page);
