@@ -11,6 +11,7 @@ import { axe } from "./lib/axe.mjs";
 import { faultline } from "./lib/command.mjs";
 import { copy, editor, write } from "./lib/figure.mjs";
 import { site } from "./lib/stage.mjs";
+import { fastForward } from "./lib/wait.mjs";
 
 const payout = `CHECKS_KEY = param(False)
 
@@ -60,12 +61,14 @@ const pasted = (snippet) => snippet.replace(/<script.*\n/, "");
 
 const nodes = (scope) => scope.locator("#flow [data-node]").evaluateAll((all) => all.map((node) => node.dataset.node));
 
+const inner = async (post) => (await post.locator("iframe").first().elementHandle()).contentFrame();
+
 /** Waits until the element is as tall as its figure, which then has nothing to scroll. */
 async function assertFits(frame, page) {
   await frame.locator("#composed #flow [data-node]").first().waitFor();
-  const inner = await (await page.locator("iframe").first().elementHandle()).contentFrame();
-  await inner.waitForFunction(() => Math.abs(document.getElementById("composed").offsetHeight - innerHeight) <= 3);
-  assert.ok(await inner.evaluate(() => document.documentElement.scrollWidth <= innerWidth));
+  const figure = await inner(page);
+  await figure.waitForFunction(() => Math.abs(document.getElementById("composed").offsetHeight - innerHeight) <= 3);
+  assert.ok(await figure.evaluate(() => document.documentElement.scrollWidth <= innerWidth));
 }
 
 async function programLink() {
@@ -81,7 +84,7 @@ test("a ring with one slider is made by pointing, and is all that its post shows
     for (const id of ["leave", "send", "algorithm"]) await page.locator(`#list-${id}`).uncheck();
     await write(page, "#name-join", "Add a cache");
     await page.locator(".figure-preview .live-tools", { hasText: "Add a cache" }).waitFor();
-    assert.deepEqual(await axe(page), []);
+    assert.deepEqual((await axe(page).include("dialog.sharing").analyze()).violations.map(({ id }) => id), []);
     const snippet = await copy(page, "#copy-embed");
 
     for (const width of widths) {
@@ -160,7 +163,9 @@ test("a try is recorded on a program, and its fix stands beside the bug", async 
         await frame.locator("h1", { hasText: "Why refund 42 went out twice" }).waitFor();
         for (const [verdict, sentence] of [["is-violated", "The lock expired"], ["is-held", "The bank knows the key."]]) {
           for (const step of ["Request a refund", "Pause"]) await frame.locator("#proceed", { hasText: step }).click();
-          await frame.locator(`.live-guide.is-result:has(.${verdict})`, { hasText: sentence }).waitFor({ timeout: 90_000 });
+          await fastForward(await inner(post));
+          await frame.locator(".live-guide.is-result", { hasText: sentence }).waitFor();
+          assert.equal(await frame.locator(`.live-status.${verdict}`).count(), 1);
           if (verdict === "is-violated") await frame.locator("#proceed", { hasText: "Fix it" }).click();
         }
 

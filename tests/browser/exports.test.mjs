@@ -135,7 +135,7 @@ test("a GIF has as many frames as it is said to be cut into, and ends with the w
       await decoder.completed;
       const { frameCount, repetitionCount } = decoder.tracks.selectedTrack;
       const seen = [];
-      for (const frameIndex of [0, frameCount - 1]) {
+      for (const frameIndex of [0, frameCount - 1, 1]) {
         const { image } = await decoder.decode({ frameIndex });
         const canvas = new OffscreenCanvas(image.displayWidth, image.displayHeight);
         const context = canvas.getContext("2d");
@@ -151,9 +151,10 @@ test("a GIF has as many frames as it is said to be cut into, and ends with the w
     assert.ok(film.frameCount > 10, `${film.frameCount} frames`);
     for (const of of film.said) assert.equal(of, film.frameCount);
     assert.equal(film.repetitionCount, 0);
-    // The first frame already has the title and the cards.
-    const [first, last] = film.seen;
-    assert.ok(last.ink > first.ink * 1.25, JSON.stringify(film.seen));
+    // A preview shows only the first frame.
+    const [first, last, start] = film.seen;
+    assert.ok(last.ink > start.ink * 1.25, JSON.stringify(film.seen));
+    assert.deepEqual(first, last);
     assert.ok(bytes.length < 1_000_000, `${bytes.length} bytes`);
     // It may be told to repeat.
     await page.locator("#repeats").check();

@@ -42,6 +42,7 @@ test("no file has the program until its author includes it", () =>
     await close(page);
 
     await follow(page, "1/3pc-all-yes");
+    await page.locator(".playground").waitFor({ state: "detached" });
     await dropped(page, "run.png", png);
     await page.locator("#speech", { hasText: "only if they included it" }).waitFor();
     await dropped(page, "run.png", included);

@@ -5,7 +5,7 @@ use super::{Message, Parts, commentary, guide, is_editable, toolbar};
 use crate::ui::embedding::full_page_link;
 use faultline_figure::ShownRun;
 use faultline_figure::composition::ControlKind;
-use faultline_figure::live::Status;
+use faultline_figure::live::{Outcome, Status};
 use faultline_picture::live::Stage;
 use faultline_state::Action;
 use faultline_state::live::{Command, words};
@@ -37,11 +37,11 @@ pub(super) fn view(parts: &Parts, [own, second]: [Html; 2], transport: &Transpor
             </header>
             <div class={classes!("live-sides", order)}>
                 <div>
-                    { beside.map(|beside| side(parts, &beside.labels[0], parts.playback.status())) }
+                    { beside.map(|beside| side(parts, &beside.labels[0], parts.playback.status(), parts.playback.outcome())) }
                     { own }
                 </div>
                 <div hidden={beside.is_none()}>
-                    { beside.map(|beside| side(parts, &beside.labels[1], beside.status())) }
+                    { beside.map(|beside| side(parts, &beside.labels[1], beside.status(), parts.playback.outcome_beside().as_ref())) }
                     <div class="live-picture" role="group" aria-label={app.text(&words::PICTURE)}>{ second }</div>
                 </div>
             </div>
@@ -82,8 +82,10 @@ fn tools(parts: &Parts) -> Html {
     }
 }
 
-fn side(parts: &Parts, label: &Text, status: Status) -> Html {
-    html! { <div class="live-side" role="status"><b>{ parts.app.text(label) }</b>{ verdict(parts, status) }</div> }
+/// A try's outcome stands with the run that it is about.
+fn side(parts: &Parts, label: &Text, status: Status, outcome: Option<&Outcome>) -> Html {
+    let line = outcome.map(|outcome| guide::outcome_line(parts, outcome)).or_else(|| verdict(parts, status));
+    html! { <div class="live-side" role="status"><b>{ parts.app.text(label) }</b>{ line }</div> }
 }
 
 /// Nothing while all is well. A system that waits for the reader's first request is not stuck.

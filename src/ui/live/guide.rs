@@ -36,12 +36,13 @@ pub(super) fn view(parts: &Parts, index: usize) -> Html {
     let outcome = parts.playback.outcome();
     let failure = outcome.and_then(|outcome| outcome.failure).filter(|_| !parts.is_composed);
     let explain = failure.map(|it| Message::Dispatch(Action::Live(Command::Explain(it.id))));
+    let is_pair = parts.is_composed && parts.playback.beside().is_some();
     let (main, leads_on) = main_button(parts, index, stop);
 
     html! {
         <div class={classes!("live-guide", stop.map(|_| "is-waiting"), is_result.then_some("is-result"))}>
             <div role="status">
-                { outcome.map(|outcome| outcome_line(parts, outcome)) }
+                { outcome.filter(|_| !is_pair).map(|outcome| outcome_line(parts, outcome)) }
                 <p>{ sentence(parts).map(|text| app.text(&text)) }</p>
             </div>
             <div class="live-next">
@@ -74,7 +75,7 @@ fn sentence(parts: &Parts) -> Option<Text> {
     Some(run.expand_mentions(instruction?))
 }
 
-fn outcome_line(parts: &Parts, outcome: &Outcome) -> Html {
+pub(super) fn outcome_line(parts: &Parts, outcome: &Outcome) -> Html {
     let (class, sign) = match outcome.grade {
         Grade::Good => ("is-held", PropertyStatus::Holds),
         Grade::Bad => ("is-violated", PropertyStatus::Violated),

@@ -77,20 +77,20 @@ async fn paint(address: &str, width: u32, height: u32) -> Option<Bitmap> {
     let image = HtmlImageElement::new().ok()?;
     image.set_src(address);
     JsFuture::from(image.decode()).await.ok()?;
-    let canvas = gloo::utils::document().create_element("canvas").ok()?.dyn_into::<HtmlCanvasElement>().ok()?;
-    canvas.set_width(width);
-    let band = height.min(CANVAS_PIXELS_MAX / width.max(1)).max(1);
-    canvas.set_height(band);
-    let context = canvas.get_context("2d").ok()??.dyn_into::<CanvasRenderingContext2d>().ok()?;
+    let band = (CANVAS_PIXELS_MAX / width.max(1)).max(1);
     let wide = f64::from(width);
 
     let pixels = Uint8Array::new_with_length(4 * width * height);
     for top in (0..height).step_by(band as usize) {
-        context.clear_rect(0.0, 0.0, wide, band.into());
+        let canvas = gloo::utils::document().create_element("canvas").ok()?.dyn_into::<HtmlCanvasElement>().ok()?;
+        canvas.set_width(width);
+        canvas.set_height(band.min(height - top));
+        let context = canvas.get_context("2d").ok()??.dyn_into::<CanvasRenderingContext2d>().ok()?;
         context
             .draw_image_with_html_image_element_and_dw_and_dh(&image, 0.0, -f64::from(top), wide, height.into())
             .ok()?;
-        let data = context.get_image_data(0.0, 0.0, wide, band.min(height - top).into()).ok()?;
+
+        let data = context.get_image_data(0.0, 0.0, wide, canvas.height().into()).ok()?;
         // Through the module's memory, it would be copied twice, and that memory never shrinks.
         pixels.set(&js_sys::Reflect::get(&data, &"data".into()).ok()?, 4 * width * top);
     }

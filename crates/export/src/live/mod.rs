@@ -23,6 +23,7 @@ const SPEED_MAX: f64 = 4.0;
 const HOLD_MS: f64 = 3_000.0;
 /// A GIF's frames without its first and its last. They last for 9 s.
 const GIF_FRAMES_MAX: usize = 180;
+const OPENING_FRAMES: usize = 20;
 /// In a GIF, a time without events takes at most this long. A message's flight is shorter.
 const IDLE_MS_MAX: f64 = 1_200.0;
 const MEGABYTES_MAX: usize = 2;
@@ -104,7 +105,8 @@ impl<'a> Live<'a> {
 
         let kept_ms = |gap: &[f64]| (gap[1] - gap[0]).min(IDLE_MS_MAX);
         let step_ms = (marks.windows(2).map(kept_ms).sum::<f64>() / GIF_FRAMES_MAX as f64).max(FRAME_MS);
-        let mut positions_ms = Vec::new();
+        // A try may begin with an input, and what that changes must have been seen before.
+        let mut positions_ms = vec![start_ms; if self.played.is_some() { OPENING_FRAMES } else { 0 }];
         let mut next_ms = 0.0;
         for gap in marks.windows(2) {
             while next_ms < kept_ms(gap) {

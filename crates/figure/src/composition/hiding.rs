@@ -1,6 +1,7 @@
 //! A hidden node still runs. It comes back once the story cannot be told without it.
 
-use super::{Command, key_of};
+use super::Command;
+use super::ids::key_of;
 use crate::ShownRun;
 use crate::live::violations;
 use faultline_sim::fault::Fault;

@@ -6,6 +6,7 @@
 pub mod change;
 mod description;
 mod hiding;
+mod ids;
 mod offers;
 mod read;
 mod record;
@@ -208,11 +209,6 @@ pub(crate) enum Gauge {
     Latency,
     /// The requests that the node with this ID has received and not yet responded to.
     Backlog(String),
-}
-
-/// The key in an operation such as `c1:write.2`.
-fn key_of(operation: &str) -> &str {
-    operation.split([':', '.']).nth(1).unwrap_or(operation)
 }
 
 impl Composition {

@@ -1,6 +1,7 @@
 //! The controls that an author can list, and their IDs.
 
-use super::{Button, Command, Control, ControlKind, Target, key_of};
+use super::ids::id_of;
+use super::{Button, Command, Control, ControlKind, Target};
 use crate::ShownRun;
 use faultline_program::BUILT_IN_KEYS;
 use faultline_protocol::{CustomFault, Parameter, ParameterKind, Value};
@@ -70,36 +71,6 @@ pub(super) fn derived(scenario: &Scenario) -> Vec<Control> {
 
 fn general() -> impl Iterator<Item = Control> {
     GENERAL.into_iter().map(|(id, name, kind)| Control { id: id.to_owned(), name, kind })
-}
-
-/// The key of its parameter or of its first operation. A second button for one operation also has the node and the arguments.
-pub(super) fn id_of(kind: &ControlKind, earlier: &[Control]) -> String {
-    let command = match kind {
-        ControlKind::Setting(key, _) => return (*key).to_owned(),
-        ControlKind::Button(buttons) | ControlKind::Menu(buttons) => buttons.first().map(|first| &first.command),
-        _ => None,
-    };
-    match command {
-        Some(Command::Do(operations)) => {
-            let whole = operations.first().map_or("", String::as_str);
-            let key = key_of(whole);
-            if earlier.iter().any(|control| control.id == key) { whole } else { key }.to_owned()
-        }
-        Some(Command::Crash(target)) => format!("crash:{}", target.word()),
-        Some(Command::Pause(target)) => format!("pause:{}", target.word()),
-        Some(Command::Isolate(target)) => format!("isolate:{}", target.word()),
-        None => String::new(),
-    }
-}
-
-impl Target {
-    fn word(&self) -> &str {
-        match self {
-            Target::Node(id) => id,
-            Target::Having(faultline_sim::show::ConditionKind::Leads) => "leader",
-            Target::Having(_) => "holder",
-        }
-    }
 }
 
 /// A menu of nodes if several have it, and `None` if none does.

@@ -1,6 +1,7 @@
 //! The one reader of descriptions. Each mistake is reported with its line, and with what would be right there.
 
-use super::offers::{id_of, offered_beside};
+use super::ids::{id_of, key_of};
+use super::offers::offered_beside;
 use super::{
     Button, Command, Composition, Control, ControlKind, Deed, Description, Entry, Gauge, Settings, Step, Target, Tier,
     Traffic, Try, TryKind, Wait, Zone,
@@ -225,7 +226,7 @@ impl<'a> Reader<'a> {
 
         let protocol = self.scenario.protocol;
         let keys: Vec<&str> = protocol.operations().iter().chain(protocol.custom_faults()).map(|it| it.key).collect();
-        let key = super::key_of(text);
+        let key = key_of(text);
         if !keys.contains(&key) {
             return Err((entry, unknown(key, Text::new("operation", "操作"), &keys)));
         }

@@ -15,7 +15,7 @@ use crate::flow::{Area, Point};
 use crate::steps::Strip;
 use crate::svg::{self, ColourScheme, Document};
 use faultline_figure::ShownRun;
-use faultline_figure::live::{Moment, Observer, Pace, Played, Twin};
+use faultline_figure::live::{Moment, Observer, Outcome, Pace, Played, Twin};
 use faultline_sim::time::Instant;
 use faultline_sim::trace::EventIndex;
 use faultline_text::{Language, Text};
@@ -64,8 +64,7 @@ impl Side<'_> {
 
     fn shot(&mut self, figure: &Figure, event: EventIndex, now: Instant) -> (Shot, Moment) {
         let moment = self.observer.moment(self.run, event);
-        let ended = figure.played.filter(|played| played.end() <= now);
-        self.stage.mark(ended.and_then(|played| played.guide.outcome_in(self.run, played.end())).as_ref());
+        self.stage.mark(figure.outcome_in(self.run, now).as_ref());
         (self.stage.shot(self.run, &self.run.scene(event), &moment), moment)
     }
 }
@@ -131,6 +130,12 @@ impl<'a> Figure<'a> {
             area = if is_stacked { Area { y: bottom + above, ..area } } else { Area { x: width, ..area } };
         }
         (sides, bottom)
+    }
+
+    /// How its try has ended in one of its runs, once it has.
+    fn outcome_in(&self, run: &ShownRun, now: Instant) -> Option<Outcome> {
+        let played = self.played.filter(|played| played.end() <= now)?;
+        played.guide.outcome_in(run, played.end())
     }
 
     /// The conversion between times and positions rounds, but a try's result must be reached.

@@ -43,6 +43,9 @@ impl Block {
             status @ Status::Violated(_) => (VIOLATION, status.text()),
             status => (UNMET, status.text()),
         };
+        // A try's outcome stands with the run that it is about.
+        let outcome = figure.outcome_in(side.run, now).filter(|_| side.label.is_some());
+        let (style, verdict) = outcome.map_or((style, verdict), |outcome| (style_of(outcome.grade), outcome.headline));
         let verdict = verdict.in_language(figure.language);
 
         let mut blocks = Vec::new();
@@ -73,12 +76,8 @@ impl Block {
             return Block::of(&[(CAPTION, caption), verdict], figure.width);
         };
 
-        let style = match outcome.grade {
-            Grade::Good => HELD,
-            Grade::Bad => VIOLATION,
-            _ => UNMET,
-        };
-        let headline = outcome.headline.in_language(figure.language);
+        let style = style_of(outcome.grade);
+        let headline = if figure.twin.is_some() { "" } else { outcome.headline.in_language(figure.language) };
         let caveat = outcome.caveat().unwrap_or(Text::NONE);
         Block::of(
             &[(style, headline), (CAPTION, caveat.in_language(figure.language)), (CAPTION, sentence)],
@@ -96,5 +95,13 @@ impl Block {
             }
         }
         Block { svg: format!("<g font-size=\"{}\">{text}</g>", CAPTION.size), height: y + MARGIN_PX }
+    }
+}
+
+fn style_of(grade: Grade) -> Style<'static> {
+    match grade {
+        Grade::Good => HELD,
+        Grade::Bad => VIOLATION,
+        _ => UNMET,
     }
 }
