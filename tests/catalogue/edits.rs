@@ -53,7 +53,7 @@ fn a_fix_keeps_the_columns_and_loses_the_texts_of_the_old_outcome() {
     assert_eq!(columns(&fixed), ["Coordinator", "Stock", "Orders", "Payments"]);
 
     let texts = texts(&fixed).join("\n");
-    assert!(texts.contains("Stock times out and takes over as coordinator"), "{texts}");
+    assert!(!texts.contains("takes over as coordinator"), "a fold's text may be about the setting: {texts}");
     assert!(!texts.contains("The bug") && !texts.contains("Aborts in READY"), "{texts}");
 
     let rows = &fixed.outline().rows;

@@ -78,7 +78,7 @@ fn edits_that_cannot_be_read_leave_the_run_and_say_why() {
         (whole[..whole.len() - 9].to_owned(), "damaged"),
         (String::new(), "damaged"),
         (packed("z\tunknown"), "damaged"),
-        (whole.replacen('1', "3", 1), "newer release"),
+        (whole.replacen('1', "4", 1), "newer release"),
         (packed(&"w\ttimes\n".repeat(EDITS_MAX + 1)), "at most 200 edits"),
         (packed(&format!("t\t{}", "a".repeat(5 * BYTES_MAX))), "at most 200 edits"),
         (packed(&format!("t\t{}", "a".repeat(TEXT_MAX + 1))), "at most 300 characters"),
