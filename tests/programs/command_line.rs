@@ -162,7 +162,7 @@ fn a_sweep_does_not_verify_a_pool_that_queued_retries_exceed() {
 
 #[test]
 fn a_verdict_knows_the_line_that_failed() {
-    let source = "class A(Node):\n    def main(self):\n        x = 0\n        self.y = 1 // x\na = A()\n";
+    let source = "class A(Node):\n    def main(self):\n        x = 0\n        x = 1 // x\na = A()\n";
     let (_, link) = run("divides.py", source.as_bytes(), "link FILE");
     let failed = crate::catalogue::run(link.trim());
     assert_eq!(failed.failed().map(|verdict| verdict.line), Some(Some(4)));
