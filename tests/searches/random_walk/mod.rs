@@ -106,7 +106,9 @@ fn cases(protocol: &str) -> impl Iterator<Item = Case> + use<> {
 
 /// The default search request for a link.
 fn default_request(text: &str) -> Request {
-    Request { walks_first: true, ..Request::of(&link(text)) }
+    let link = link(text);
+    let from = link.at.and_then(faultline_scenario::link::Position::last_complete_instant);
+    Request { from, walks_first: true, ..Request::of(&link) }
 }
 
 /// The report of one worker's walks; `None` if walks do not apply.
