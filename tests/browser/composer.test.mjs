@@ -119,7 +119,7 @@ test("a node moves by drag and by keyboard, and the link keeps its place", () =>
     await page.mouse.up();
     await isLeftOf("p1", "cl");
 
-    for (const _ of [1, 2]) await page.locator(".figure-preview [data-node=p1]").press("ArrowRight");
+    for (let moves = 0; moves < 2; moves++) await page.locator(".figure-preview [data-node=p1]").press("ArrowRight");
     await isLeftOf("cl", "p1");
     await isLeftOf("p1", "c");
 

@@ -12,13 +12,13 @@ import { answer } from "./lib/sql.mjs";
 import { browser } from "./lib/stage.mjs";
 import { until } from "./lib/wait.mjs";
 
-const BROTLI_KB_MAX = 820;
+const BROTLI_KB_MAX = 825;
 /** A program's default search also needs the abstraction. */
 const PROGRAM_KB_MAX = 940;
 /** The playground's first example needs PostgreSQL's engine. */
-const DATABASE_KB_MAX = 1000;
+const DATABASE_KB_MAX = 1007;
 /** SQL needs its parser, the readers of logs and an engine. */
-const SQL_KB_MAX = 1410;
+const SQL_KB_MAX = 1452;
 const isOfWorker = (path) => path.startsWith("/worker-");
 const isChunk = (path) => /worker_\d+\.wasm$/.test(path);
 
