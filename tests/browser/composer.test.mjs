@@ -91,7 +91,7 @@ test("a ring with one slider is made by pointing, and is all that its post shows
       await inPost(pasted(snippet), column(width), async (frame, post) => {
         await assertFits(frame, post);
         assert.deepEqual(await nodes(frame), ["p1", "p2", "p3"]);
-        assert.equal(await frame.locator("button, input, select, a").count(), 3, "a button, a slider and the link");
+        assert.equal(await frame.locator(":is(button, input, select, a):visible").count(), 3, "a button, a slider and the link");
         assert.equal(await frame.locator("html").evaluate((root) => getComputedStyle(root).backgroundColor), "rgba(0, 0, 0, 0)");
 
         await frame.getByRole("button", { name: "Add a cache" }).click();
