@@ -149,7 +149,8 @@ impl<'a> Resolved<'a> {
             if let Some(value) =
                 scenario.values.get(parameter.key).filter(|it| Some(*it) != origin.values.get(parameter.key))
             {
-                let (name, value) = (&parameter.name, parameter.named(value));
+                let name = &parameter.name;
+                let value = parameter.named(value);
                 changes.push(say!("{name}: {value}", "{}：{}", name.zh, value.zh));
             }
         }

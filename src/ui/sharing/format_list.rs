@@ -112,7 +112,9 @@ impl FormatList {
         let is_live = app.state.chosen_picture() == Picture::Live;
         let buttons = DESTINATIONS.iter().map(|destination| {
             let format = destination.format(is_live);
-            let (at, handle, state) = (self.at.clone(), self.handle.clone(), app.state.clone());
+            let at = self.at.clone();
+            let handle = self.handle.clone();
+            let state = app.state.clone();
             let onclick = move |_: MouseEvent| {
                 let Settings { from_here, reveals, includes_code, .. } = *handle;
                 let mut settings = Settings { format, from_here, reveals, includes_code, ..Settings::new(&state) };

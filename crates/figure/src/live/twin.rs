@@ -44,7 +44,8 @@ fn label(run: &ShownRun, settings: &Settings) -> Text {
     let parameters = run.scenario.protocol.parameters().iter();
     let differing = parameters.filter(|parameter| settings.iter().any(|(key, _)| *key == parameter.key));
     Text::list(differing.filter_map(|parameter| {
-        let (name, value) = (&parameter.name, parameter.named(run.scenario.values.get(parameter.key)?));
+        let name = &parameter.name;
+        let value = parameter.named(run.scenario.values.get(parameter.key)?);
         Some(say!("{name}: {value}", "{}：{}", name.zh, value.zh))
     }))
 }

@@ -42,7 +42,8 @@ pub(super) fn draw(source: &Source) -> Option<Sprite> {
 }
 
 fn enclosing(one: Area, other: Area) -> Area {
-    let (x, y) = (one.x.min(other.x), one.y.min(other.y));
+    let x = one.x.min(other.x);
+    let y = one.y.min(other.y);
     let right = (one.x + one.width).max(other.x + other.width);
     let bottom = (one.y + one.height).max(other.y + other.height);
     Area { x, y, width: right - x, height: bottom - y }

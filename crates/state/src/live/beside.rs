@@ -21,7 +21,8 @@ pub struct Beside {
 impl Beside {
     pub(super) fn new(Twin { run, is_first, labels }: Twin) -> Beside {
         let mut observer = Observer::default();
-        let (scene, moment) = (Shared::new(run.scene(0)), observer.moment(&run, 0));
+        let scene = Shared::new(run.scene(0));
+        let moment = observer.moment(&run, 0);
         Beside { pace: Pace::of(&run), run: Shared::new(run), scene, moment, is_first, labels, observer }
     }
 

@@ -76,7 +76,8 @@ fn settings(run: &ShownRun, chosen: Option<Setting>) -> Vec<(Text, Setting)> {
         for (own_name, value) in values {
             let is_other = scenario.values.get(key) != Some(value) && scenario.protocol.applies(&scenario.values, key);
             if is_other || chosen == Some((key, value)) {
-                let (name, word) = (&control.name, own_name.unwrap_or_else(|| parameter.named(value)));
+                let name = &control.name;
+                let word = own_name.unwrap_or_else(|| parameter.named(value));
                 settings.push((say!("{name}: {word}", "{}：{}", name.zh, word.zh), (key, value)));
             }
         }

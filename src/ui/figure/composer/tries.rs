@@ -26,7 +26,8 @@ pub(super) fn view(editing: &Editing, recorder: &Recorder) -> Html {
     let ends_broken = tries.clone().next_back().is_some_and(|(last, _)| last.kind == TryKind::Break);
 
     let on_record = {
-        let (editing, recorder) = (editing.clone(), recorder.clone());
+        let editing = editing.clone();
+        let recorder = recorder.clone();
         move |_| {
             editing.then(Action::Live(Command::StartBlank));
             recorder.set(Some(editing.app.state.player.run.scenario.values.clone()));
@@ -53,7 +54,8 @@ pub(super) fn view(editing: &Editing, recorder: &Recorder) -> Html {
 /// Below the picture, while a try is recorded.
 pub(super) fn stop_buttons(editing: &Editing, recorder: &Recorder) -> Html {
     let stop = |keeps: bool| {
-        let (editing, recorder) = (editing.clone(), recorder.clone());
+        let editing = editing.clone();
+        let recorder = recorder.clone();
         move |_: MouseEvent| {
             let Some(before) = (*recorder).clone() else { return };
             let player = &editing.app.dispatcher.state().player;

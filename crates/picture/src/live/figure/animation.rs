@@ -75,7 +75,8 @@ impl<'a> Animation<'a> {
 
     /// Adds one picture with its text to every frame.
     fn add(&mut self, side: &mut Side, positions_ms: &[f64], bottom: f64) {
-        let (figure, run) = (self.figure, side.run);
+        let figure = self.figure;
+        let run = side.run;
         let state_at = |position_ms: f64| {
             let now = figure.instant_at(position_ms);
             let stops = figure.played.map_or(0, |played| played.stops.partition_point(|stop| stop.at <= now));
@@ -84,7 +85,8 @@ impl<'a> Animation<'a> {
 
         let mut frames: Vec<Vec<Placement>> = Vec::new();
         for positions_ms in positions_ms.chunk_by(|one, next| state_at(*one) == state_at(*next)) {
-            let (event, now) = (state_at(positions_ms[0]).0, figure.instant_at(positions_ms[0]));
+            let event = state_at(positions_ms[0]).0;
+            let now = figure.instant_at(positions_ms[0]);
             let (shot, moment) = side.shot(figure, event, now);
             let blocks = Block::around(figure, side, (event, now), &moment, bottom);
             let texts: Vec<Placement> = blocks.into_iter().map(|(block, at)| self.place_text(block, at)).collect();
