@@ -149,9 +149,7 @@ impl<'a> Resolved<'a> {
             if let Some(value) =
                 scenario.values.get(parameter.key).filter(|it| Some(*it) != origin.values.get(parameter.key))
             {
-                let name = &parameter.name;
-                let value = parameter.named(value);
-                changes.push(say!("{name}: {value}", "{}：{}", name.zh, value.zh));
+                changes.push(parameter.with_value(value));
             }
         }
 

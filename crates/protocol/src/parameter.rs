@@ -98,6 +98,13 @@ impl Parameter {
         choice.map_or_else(|| say!("{value}", "{value}"), |choice| choice.name.clone())
     }
 
+    /// Its name with a value: "Fencing token: on".
+    pub fn with_value(&self, value: Value) -> Text {
+        let name = &self.name;
+        let value = self.named(value);
+        say!("{name}: {value}", "{}：{}", name.zh, value.zh)
+    }
+
     pub fn default(&self) -> Value {
         match &self.kind {
             ParameterKind::Number { default, .. } => Value::Number(*default),

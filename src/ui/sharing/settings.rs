@@ -13,7 +13,7 @@ use faultline_figure::subject::suited_to;
 use faultline_scenario::Scenario;
 use faultline_scenario::link::{self, Link, Picture, Range};
 use faultline_sim::time::Instant;
-use faultline_state::{Frame, Section, State, Theme, address, resolved};
+use faultline_state::{Frame, Section, State, Theme, address};
 use faultline_text::say;
 use faultline_text::{Language, Text};
 use std::cell::Cell;
@@ -273,9 +273,8 @@ impl ExportRequest {
 
 /// A composed figure with tries is passed on as it opens, whichever of them its author has played last.
 fn first_try(state: &State) -> Option<Scenario> {
-    let run = &state.player.run;
-    let has_tries = resolved::of(state).is_composed() && !run.composition().listed_tries().is_empty();
-    Some(has_tries.then(|| Guide::start(run, 0))??.scenario)
+    let first = Guide::opening(&state.player.run).filter(|_| state.chosen_picture() == Picture::Live)?;
+    Some(first.scenario)
 }
 
 fn name(state: &State) -> String {

@@ -63,6 +63,14 @@ impl Guide {
         is_possible.then(|| Guide { index, composition, done: 0, since: run.warmed_up(), scenario })
     }
 
+    /// At the start of the try that a composed figure opens in, if it has one.
+    pub fn opening(run: &ShownRun) -> Option<Guide> {
+        if !run.is_composed() || run.composition().listed_tries().is_empty() {
+            return None;
+        }
+        Guide::start(run, 0)
+    }
+
     pub fn script(&self) -> &Try {
         &self.composition.tries[self.index]
     }

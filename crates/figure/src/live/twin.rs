@@ -4,7 +4,7 @@ use super::Guide;
 use crate::ShownRun;
 use crate::composition::{Settings, TryKind};
 use faultline_sim::driver::Limits;
-use faultline_text::{Text, say};
+use faultline_text::Text;
 
 /// It is simulated again for every input, on the main thread.
 const EVENTS_MAX: u32 = 20_000;
@@ -43,9 +43,5 @@ impl Twin {
 fn label(run: &ShownRun, settings: &Settings) -> Text {
     let parameters = run.scenario.protocol.parameters().iter();
     let differing = parameters.filter(|parameter| settings.iter().any(|(key, _)| *key == parameter.key));
-    Text::list(differing.filter_map(|parameter| {
-        let name = &parameter.name;
-        let value = parameter.named(run.scenario.values.get(parameter.key)?);
-        Some(say!("{name}: {value}", "{}：{}", name.zh, value.zh))
-    }))
+    Text::list(differing.filter_map(|parameter| Some(parameter.with_value(run.scenario.values.get(parameter.key)?))))
 }

@@ -256,8 +256,7 @@ fn open(state: &mut State, mut link: Link) {
     let mut player = PlayerState::open(link.scenario.clone(), link.scenario_spec.map(ScenarioHandle));
     if state.frame.embedded && latest_instant(&link).is_none() && link.picture.is_none_or(|it| it == Picture::Live) {
         // A composed figure begins with its first try, whatever its link has played.
-        let has_tries = player.run.is_composed() && !player.run.composition().listed_tries().is_empty();
-        if let Some(guide) = has_tries.then(|| Guide::start(&player.run, 0)).flatten() {
+        if let Some(guide) = Guide::opening(&player.run) {
             link.digest = None;
             player = PlayerState::open(guide.scenario, player.scenario_spec);
         }
@@ -322,7 +321,7 @@ fn opens_in_first_try(state: &State, link: &Link) -> bool {
         if state.frame.embedded && !run.is_composed() { has_view(link::TRIES) } else { !has_view(link::CONTROLS) };
     let is_untouched = link.scenario.figure_edits.is_none()
         && link.scenario.origin.is_some_and(|origin| origin.scenario().seed == link.scenario.seed);
-    let has_listed = run.is_composed() && !run.composition().listed_tries().is_empty();
+    let has_listed = Guide::opening(run).is_some();
     let is_at_start = Guide::start(run, 0).is_some_and(|guide| guide.leads(run));
     is_wanted
         && (is_untouched || has_listed)
