@@ -258,6 +258,7 @@ fn a_file_of_a_changed_run_never_has_the_old_title() {
         ("1/2pc-all-yes", "seed=7"),
         ("1/2pc-all-yes", "crash=c@3ms"),
         ("1/load-balancer-ring-sandbox", "algorithm=modulo"),
+        ("1/load-balancer-ring-sandbox", "algorithm=modulo&standby=1&service=6ms&latency=9ms"),
     ] {
         assert_ne!(title(&format!("{old}?{change}")), title(old));
     }

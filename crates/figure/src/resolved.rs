@@ -162,8 +162,11 @@ impl<'a> Resolved<'a> {
             let seed = scenario.seed;
             changes.push(say!("seed {seed}", "种子 {seed}"));
         }
-        if changes.is_empty() || changes.len() > CHANGES_MAX {
+        if changes.is_empty() {
             return subject;
+        }
+        if changes.len() > CHANGES_MAX {
+            changes = vec![Text::new("with other settings", "已修改设置")];
         }
         let changes = Text::list(changes);
         say!("{subject} ({changes})", "{}（{}）", subject.zh, changes.zh)
