@@ -89,11 +89,11 @@ fn the_figures_of_the_readmes_are_those_of_their_sources() {
         &download("| The front page, untouched |")[..],
         &[first_paint_kb],
         &download("| The same after a tap on a node |"),
+        &download("| An iframe or an element, untouched"),
         &download("| A scenario's page |"),
         &download("| The same after the default search |"),
     ]
     .concat();
-    assert_eq!(download("| An iframe or an element, untouched"), download("| A scenario's page |"));
 
     assert_eq!(figures(READMES[0], "## Figures"), [&counts[..], &course, &[found, held_out], &downloads].concat());
     assert_eq!(figures(READMES[1], "## 关键数据"), [&counts[..], &course, &[held_out, found], &downloads].concat());
