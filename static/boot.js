@@ -125,13 +125,17 @@
 
   // Names that only the build knows. The page in one file (xtask/publish) has no files to load, and brings itself.
   const glue = document.querySelector("link[rel=modulepreload]")?.href;
-  const wasm = document.querySelector("meta[name=faultline-module]")?.content;
+  /** Whether an address is that of a composed figure, as in static/fault-line.js. */
+  const isComposed = (link) => /[?&]figure\.(hide=|controls=|edits=3\.)/.test(link) && !/[?&](only=|picture=(?!live))/.test(link);
+  // A composed embed has its own, smaller division of the same program.
+  const figureList = isComposed(location.hash) && /[?&]embed=1/.test(location.hash) && document.querySelector("meta[name=faultline-figure-parts]")?.content;
+  const wasm = document.querySelector("meta[name=faultline-module]")?.content.replace(/page(?=-[^/]*$)/, figureList ? "figure" : "page");
   const keeper = new URL("sw.js", document.currentScript.src || location);
 
   // The build has divided the page (docs/internals/decisions/0004-code-splitting.md), and named the parts here in the order of their numbers,
   // each with the numbers of those that it needs, and a protocol with its number of scenarios: "linked later+0 redis-lock:31+0".
   // Their files are named after the module's.
-  const list = (document.querySelector("meta[name=faultline-parts]")?.content ?? "").split(" ").filter(Boolean);
+  const list = (figureList || (document.querySelector("meta[name=faultline-parts]")?.content ?? "")).split(" ").filter(Boolean);
   const parts = list.map((part, number) => {
     const [head, ...needs] = part.split("+");
     const [name, count] = head.split(":");
@@ -161,14 +165,14 @@
 
   /** The parts for a need (src/ui/chunks.rs), each after those that it needs. */
   function wanted(need) {
-    const called = (...names) => parts.filter(({ name }) => names.includes(name));
+    const called = (...names) => parts.filter(({ name }) => names.includes(name.split("/")[0]));
     const named = (text) => protocols.filter(({ mention }) => mention.test(text));
     // The build cannot tell which of the catalogue's programs use a database.
     const withEngine = (part) => (part.name.startsWith("database-") ? [part, ...called("database")] : part);
     const withNeeds = (...some) => [...new Set(some.flat().flatMap(withEngine).flatMap(whole))];
     if (!need.startsWith("#")) {
       const own = /^#?(1\/?)?([?]|$)/.test(location.hash) ? called(frontProtocol) : [];
-      return withNeeds(called("later", ...need.split(" ")), own, need.includes("*") ? protocols : named(need));
+      return withNeeds(called("later", "story", ...need.split(" ")), own, need.includes("*") ? protocols : named(need));
     }
 
     if (front.test(need)) return [];
@@ -179,6 +183,12 @@
     if (!own.length && !Object.hasOwn(pages, id)) return withNeeds(called("later"), protocols);
     const ofProgram = /[/=]own\b/.test(link) ? pages.own : [];
     const needed = withNeeds(own, named(link), called(...(pages[id] ?? []), ...ofProgram));
+    if (figureList) {
+      if (!isComposed(link)) return withNeeds(needed, called("story", "later"));
+      // A sandbox's part has all that it needs.
+      const sandbox = id.endsWith("-sandbox") && own.at(-1)?.needs.map((number) => parts[number]).find(({ name }) => name.endsWith(".sandbox"));
+      return sandbox ? [sandbox] : withNeeds(needed, called("story"));
+    }
     const [, ...keys] = link.split(/[?&]/);
     const isFirstRun = own.length && keys.every((key) => display.test(key)) && !needed.some(({ name }) => name === "language");
     return isFirstRun ? needed : withNeeds(needed, called("later"));
@@ -278,7 +288,7 @@
     return styles;
   }
   // A page that is not divided never waits for input, so it has them from the start.
-  const needsStyles = (need) => !parts.length || !need.startsWith("#") || !front.test(need);
+  const needsStyles = (need) => !parts.length || !need.startsWith("#") || !(front.test(need) || (figureList && isComposed(need)));
   if (needsStyles(location.hash || "#")) styled();
 
   /** A part after all that it needs. */
@@ -410,7 +420,7 @@
 
   // Input waits for the parts that handle it. These controls work without any, and a link loads its own.
   const selfContained = `a[href], summary, #play, .transport > button, #scrubber, #show-steps, #show-timeline, #theme, #language, #search, .open-family,
-    .front :is(#proceed, [id^=try-]), .first-frame *, #unavailable *, #updated *`;
+    .front :is(#proceed, [id^=try-]), #composed *, .first-frame *, #unavailable *, #updated *`;
   const controls = "button, input, select, textarea, label, svg, [tabindex='0']";
 
   /** The need of input to an element; nothing if it has none. */

@@ -18,7 +18,7 @@ use super::playhead::Playhead;
 use super::presenting::Presenting;
 use super::sharing::{Sharing, import};
 use super::sql::SqlPage;
-use super::{chunks, environment, history, shop};
+use super::{chunks, environment, history, live, shop};
 use faultline_index::front::CHECK_SQL;
 use faultline_state::exploring::command::Command;
 use faultline_state::exploring::inquiry::SearchPhase;
@@ -120,6 +120,7 @@ pub fn App() -> Html {
     let help = use_help(&app);
     let page = match &state.route {
         Route::Front => front(&app),
+        Route::Scenario if state.is_composed_embed() => html! { <main>{ live::stage(&app) }</main> },
         Route::Scenario => html! { <ScenarioPage app={app.clone()} /> },
         Route::Comparison(comparison) => {
             html! { <ComparisonPage app={app.clone()} comparison={*comparison} /> }

@@ -87,7 +87,7 @@ limit("an iframe with its fault menu open", { ...embed, kilobytes: 2055 }, async
   await frame.locator(".popover").waitFor();
 });
 
-limit("a composed figure", { kilobytes: 2025, protocols: ["load-balancer"] }, async (page, site, context) => {
+limit("a composed figure", { kilobytes: 600, protocols: [] }, async (page, site, context) => {
   const link = "1/load-balancer-ring-sandbox?figure.hide=c,b1&figure.controls=virtual-nodes";
   const frame = await embedded(page, site, context, `<fault-line src="${site.url}#${link}"></fault-line>`);
   await frame.getByRole("slider").press("End");

@@ -185,7 +185,7 @@ fn a_try_does_not_pass_by_ending_before_its_violation() {
     let lines = "0try\n1\n2kind\twork\n2ends\t1us\n2result\tAll is well.";
     let shown =
         described("1/redis-lock-pause", &format!("{lines}\n2step\n3\n4inject\tpause=c1@0us+15s\n4wait\t1500us"));
-    let played = Played::of(&ShownRun::of(shown.blank()), true).unwrap();
+    let played = Played::of(&ShownRun::of(faultline_figure::composition::blank(&shown.scenario)), true).unwrap();
     let has_failed = played.run.asked().unwrap().fails();
     let (sentence, outcome) = played.said_at(played.end());
     assert_eq!((outcome.unwrap().grade == Grade::Bad, sentence.en != "All is well."), (has_failed, has_failed));

@@ -48,8 +48,8 @@ pub fn finish(staging: &Path, edition: Edition) -> Outcome {
     let worker = gather_worker(staging)?;
     if edition != Edition::Development {
         let page = || {
-            split::split_page(staging)?;
-            optimiser::optimise_page(&staging.join(format!("{}_bg.wasm", split::page_stem(staging)?)))
+            let [page, figure] = split::split_page(staging)?;
+            both(|| optimiser::optimise_page(&page), || optimiser::optimise_page(&figure))
         };
         both(page, || {
             split::split_worker(&worker)?;

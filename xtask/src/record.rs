@@ -2,7 +2,7 @@
 //! modules that are loaded later.
 
 use crate::process::{Outcome, output, root, run, say, target};
-use crate::split::{CHUNKS_META, LATER_MODULES, linked_module, page_stem, unsplit_folder};
+use crate::split::{PAGE, linked_module, page_stem, unsplit_folder};
 use crate::tools::Program;
 use crate::{browser, build, files};
 use std::path::Path;
@@ -19,7 +19,7 @@ pub fn record() -> Outcome {
     files::write(&list, catalogue.ok_or("The command line does not list its scenarios.")?)?;
     run(browser.run("record.mjs").arg(&site).arg(&list).arg(&called))?;
     let module = unsplit_folder().join(format!("{}_bg.wasm", page_stem(&unsplit_folder())?));
-    run(Program::WasmTool.command().arg("record").args([module, linked_module(), root().join(LATER_MODULES), called]))
+    run(Program::WasmTool.command().arg("record").args([module, linked_module(), root().join(PAGE.modules), called]))
 }
 
 /// Writes a copy of the release page whose module is not split and records which functions are called.
@@ -37,7 +37,7 @@ fn instrument(site: &Path) -> Outcome {
 
     let index = site.join("index.html");
     let page = files::read_text(&index)?;
-    let (head, list) = page.split_once(&format!("{CHUNKS_META}\"")).ok_or("The built page lists no chunks.")?;
+    let (head, list) = page.split_once(&format!("{}\"", PAGE.meta)).ok_or("The built page lists no chunks.")?;
     let (_, tail) = list.split_once('"').ok_or("The built page lists no chunks.")?;
-    files::write(&index, format!("{head}{CHUNKS_META}\"\"{tail}"))
+    files::write(&index, format!("{head}{}\"\"{tail}", PAGE.meta))
 }

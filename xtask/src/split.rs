@@ -1,15 +1,26 @@
 //! Splits the page and the worker into chunks with `xtask/wasm`, and lists the chunks for the scripts that load them.
 
 use crate::files;
-use crate::process::{Outcome, root, run_observed, say, target};
+use crate::process::{Outcome, both, root, run_observed, say, target};
 use crate::tools::{Program, WASM_TARGET};
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-/// The modules that are loaded later.
-pub const LATER_MODULES: &str = "xtask/wasm/modules.txt";
-/// Where `index.html` lists the chunks. The value is empty until the page is split.
-pub const CHUNKS_META: &str = "name=\"faultline-parts\" content=";
+/// A division of the page's module into chunks.
+pub struct Cut {
+    /// Begins the names of its files.
+    name: &'static str,
+    /// The list of the modules that are loaded later.
+    pub modules: &'static str,
+    /// Where `index.html` lists the chunks. The value is empty until the page is split.
+    pub meta: &'static str,
+}
+
+pub const PAGE: Cut =
+    Cut { name: "page", modules: "xtask/wasm/modules.txt", meta: "name=\"faultline-parts\" content=" };
+const FIGURE: Cut =
+    Cut { name: "figure", modules: "xtask/wasm/figure-modules.txt", meta: "name=\"faultline-figure-parts\" content=" };
+
 /// The modules that a search in the worker does without.
 const WORKER_MODULES: &str = "xtask/wasm/worker-modules.txt";
 /// The script that loads the worker's chunks.
@@ -22,29 +33,46 @@ struct Chunk {
     needs: String,
 }
 
-/// All files of the page get one new hash, because chunks fit only the module that they were cut from.
-pub fn split_page(staging: &Path) -> Outcome {
+/// Cuts the page's module twice: for the site, and for composed embeds. All files get one new hash, because chunks fit
+/// only the module that they were cut from. Returns the two main modules.
+pub fn split_page(staging: &Path) -> Outcome<[PathBuf; 2]> {
     say("Splitting the page into chunks");
     let stem = page_stem(staging)?;
-    let whole = [format!("{stem}_bg.wasm"), format!("{stem}.js")];
     files::empty_folder(&unsplit_folder())?;
-    whole.iter().try_for_each(|name| files::copy(&staging.join(name), &unsplit_folder().join(name)))?;
-
-    let folder = staging.join("chunks");
-    let whole = whole.map(|name| staging.join(name));
-    let mut split = Program::WasmTool.command();
-    split.arg("split").args(&whole).arg(linked_module()).arg(root().join(LATER_MODULES)).arg(&folder);
-    let chunks = run_splitter(&mut split)?;
-
-    let hashed = format!("page-{}", files::hash(whole.into_iter().chain(files::walk(&folder)))?);
-    move_chunks(&folder, staging, &hashed)?;
-    let listed: Vec<String> = chunks.iter().map(|Chunk { name, needs }| format!("{name}{needs}")).collect();
-    for end in [".js", "_bg.wasm"] {
-        files::rename(&staging.join(format!("{stem}{end}")), &staging.join(format!("{hashed}{end}")))?;
+    for name in [format!("{stem}_bg.wasm"), format!("{stem}.js")] {
+        files::rename(&staging.join(&name), &unsplit_folder().join(&name))?;
     }
+
+    let folder = staging.join("cuts");
+    let split = |cut: &Cut| {
+        let own = folder.join(cut.name);
+        files::empty_folder(&own.join("chunks"))?;
+        let whole = ["main.wasm", "main.js"].map(|name| own.join(name));
+        files::copy(&unsplit_folder().join(format!("{stem}_bg.wasm")), &whole[0])?;
+        files::copy(&unsplit_folder().join(format!("{stem}.js")), &whole[1])?;
+
+        let mut split = Program::WasmTool.command();
+        split.arg("split").args(&whole).arg(linked_module()).arg(root().join(cut.modules)).arg(own.join("chunks"));
+        run_splitter(&mut split)
+    };
+    let (page, figure) = both(|| split(&PAGE), || split(&FIGURE))?;
+
+    let hash = files::hash(files::walk(&folder))?;
     let index = staging.join("index.html");
-    files::replace(&index, &stem, &hashed)?;
-    files::replace(&index, &format!("{CHUNKS_META}\"\""), &format!("{CHUNKS_META}\"{}\"", listed.join(" ")))
+    let module = |cut: &Cut| staging.join(format!("{}-{hash}_bg.wasm", cut.name));
+    for (cut, chunks) in [(&PAGE, page), (&FIGURE, figure)] {
+        let own = folder.join(cut.name);
+        move_chunks(&own.join("chunks"), staging, &format!("{}-{hash}", cut.name))?;
+        files::rename(&own.join("main.wasm"), &module(cut))?;
+        let listed: Vec<String> = chunks.iter().map(|Chunk { name, needs }| format!("{name}{needs}")).collect();
+        files::replace(&index, &format!("{}\"\"", cut.meta), &format!("{}\"{}\"", cut.meta, listed.join(" ")))?;
+    }
+
+    // Both cuts have the same script.
+    files::rename(&folder.join(PAGE.name).join("main.js"), &staging.join(format!("page-{hash}.js")))?;
+    files::remove_folder(&folder)?;
+    files::replace(&index, &stem, &format!("page-{hash}"))?;
+    Ok([&PAGE, &FIGURE].map(module))
 }
 
 /// Splits the worker in its folder, and adds the script that loads the chunks to its loader.

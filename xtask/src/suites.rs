@@ -55,7 +55,8 @@ pub const JOURNEYS: &[&str] = &[
 ];
 
 /// The smoke tests, and what only the release site has: its chunks, its download limits and a fast worker.
-pub const SITE: &[&str] = &["chunks", "downloads", "journeys", "page", "whole-searches", "worker-download"];
+pub const SITE: &[&str] =
+    &["chunks", "composed-chunks", "downloads", "journeys", "page", "whole-searches", "worker-download"];
 
 /// A part of the release tier that can be run alone.
 pub struct Area {

@@ -37,6 +37,14 @@ impl ShownRun {
         Run::within(scenario, limits).into()
     }
 
+    /// The most events that the page simulates on its main thread.
+    pub const AT_ONCE_EVENTS_MAX: u32 = 20_000;
+
+    /// As much of a run as a reader can wait for.
+    pub fn at_once(scenario: Scenario) -> ShownRun {
+        ShownRun::within(scenario, Limits { events_max: ShownRun::AT_ONCE_EVENTS_MAX, ..Limits::default() })
+    }
+
     /// Without its scenario's edits.
     pub(crate) fn bare(run: Run) -> ShownRun {
         ShownRun {

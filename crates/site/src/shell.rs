@@ -18,6 +18,8 @@ const FIRST_FRAME: (&str, &str) = ("    <!-- The first frame. -->\n", "    <!-- 
 const PREVIEW: (&str, &str) = ("<!--preview-->", "<!--/preview-->");
 
 const CHUNKS: &str = "name=\"faultline-parts\" content=\"";
+/// Those of a composed embed, which only the front page's file can be.
+const FIGURE_CHUNKS: &str = "<meta name=\"faultline-figure-parts\" content=\"";
 const SOURCE: &str = "id=\"faultline-source\" content=\"";
 const BODY: &str = "<body>\n";
 
@@ -34,7 +36,7 @@ impl Shell {
         let index = folder.join("index.html");
         let page = fs::read_to_string(&index)
             .map_err(|error| Failure::Input(format!("pages: {} cannot be read: {error}", index.display())))?;
-        let page = without_first_frame(&page);
+        let mut page = without_first_frame(&page);
 
         // The build names a protocol's chunk after its folder, but links name the protocol by its ID. The front page
         // shows its number of scenarios without loading it.
@@ -46,9 +48,12 @@ impl Shell {
                 None => chunk.to_owned(),
             }
         };
-        let listed = between(&page, CHUNKS, "\"")?;
-        let chunks: Vec<String> = listed[CHUNKS.len()..listed.len() - 1].split(' ').map(renamed).collect();
-        let page = page.replace(listed, &format!("{CHUNKS}{}\"", chunks.join(" ")));
+        for meta in [CHUNKS, FIGURE_CHUNKS] {
+            let listed = between(&page, meta, "\"")?;
+            let chunks: Vec<String> = listed[meta.len()..listed.len() - 1].split(' ').map(renamed).collect();
+            page = page.replace(listed, &format!("{meta}{}\"", chunks.join(" ")));
+        }
+
         let opening = catalogue.opening().map(|listed| format!("{SCENARIOS}/{}/", listed.scenario_spec.id));
         Ok(Shell { page, folder: folder.to_owned(), opening })
     }
@@ -96,6 +101,7 @@ impl Shell {
             &[
                 ("<link rel=\"modulepreload\"", "<link rel=\"modulepreload\" fetchpriority=\"low\""),
                 (between(&self.page, "<meta name=\"description\"", "/>")?, ""),
+                (between(&self.page, FIGURE_CHUNKS, "/>")?, ""),
                 ("<html lang=\"en\">", &format!("<html lang=\"{}\">", edition.tag)),
                 ("=\"./", &format!("=\"{up}")),
             ],

@@ -17,6 +17,7 @@ const INDEX: &str = r#"<!DOCTYPE html>
     <meta name="description" content="The app." />
     <meta name="faultline-source" id="faultline-source" content="" />
     <meta name="faultline-parts" content="linked locks/redis_lock+0" />
+    <meta name="faultline-figure-parts" content="linked locks/redis_lock+0+2 locks/redis_lock.sandbox" />
     <link rel="stylesheet" href="./faultline-0.css"/>
     <link rel="modulepreload" href="./page-0.js" />
     <link rel="icon" href="./icon-0.svg"/>

@@ -109,9 +109,9 @@ pub(super) fn reveal(app: &AppContext, settings: &UseStateHandle<Settings>) -> O
     Some(checkbox(app, "reveal".to_owned(), &REVEAL, settings.reveals, onchange))
 }
 
-/// Whether the last edit was one of the figure. The editor undoes no change of the run.
+/// The editor undoes only edits of the figure. In Live, what is played in the preview is one.
 fn can_undo(player: &PlayerState) -> bool {
-    player.history.last().is_some_and(|past| past.scenario == player.run.scenario)
+    player.history.last().is_some_and(|past| player.is_live() || past.scenario == player.run.scenario)
 }
 
 pub(super) fn history(editing: &Editing) -> Html {

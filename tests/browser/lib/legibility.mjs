@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { inLive, watchUntilStop } from "./live.mjs";
+import { inLive, watchUntilStop, sandboxLinks } from "./live.mjs";
 import { browser, site } from "./stage.mjs";
 import { frames } from "./wait.mjs";
 
@@ -79,10 +79,8 @@ export function testEveryTry(screen) {
       let tries = 0;
 
       const playAll = async (page) => {
-        await page.locator(".to-sandbox").first().waitFor({ state: "attached" });
-        const links = await page.locator(".to-sandbox").evaluateAll((all) => all.map(({ hash }) => hash));
-        for (const link of new Set([...links, "#1/load-balancer-ring-sandbox"])) {
-          await page.evaluate(open, link);
+        for (const link of await sandboxLinks(page)) {
+          await page.evaluate(open, `#${link}`);
           await page.locator(".live-transport select").selectOption({ label: "4×" });
           tries += await follow(page, async () => (await page.evaluate(flaws)).forEach((text) => problems.add(`${link}: ${text}`)));
         }

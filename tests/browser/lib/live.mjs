@@ -72,3 +72,13 @@ export async function pointAt(locator, { hasTouch = false } = {}) {
   const page = locator.page();
   await (hasTouch ? page.touchscreen.tap(x, y) : page.mouse.click(x, y));
 }
+
+/**
+ * The links of the sandboxes, without `#`.
+ * @param {import("playwright-core").Page} front the front page
+ */
+export async function sandboxLinks(front) {
+  await front.locator(".to-sandbox").first().waitFor({ state: "attached" });
+  const links = await front.locator(".to-sandbox").evaluateAll((all) => all.map((link) => link.getAttribute("href").slice(1)));
+  return [...new Set([...links, "1/load-balancer-ring-sandbox"])];
+}

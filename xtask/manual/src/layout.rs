@@ -13,19 +13,26 @@ const POLICY: &str = "default-src 'self'; img-src 'self' data:; object-src 'none
 /// The navigation's ID. No heading's anchor has a capital letter.
 const CONTENTS: &str = "Contents";
 
-/// The site's files whose names have a hash.
+/// The site's files whose names only the build knows.
 pub struct Assets {
     style_sheet: String,
     icon: String,
+    /// The image of the front page's link preview, if it has one. It is a URL if the build knows the site's.
+    card: Option<String>,
 }
 
 impl Assets {
-    pub fn among(names: &[String]) -> Outcome<Assets> {
+    pub fn among(names: &[String], front_page: &str) -> Outcome<Assets> {
         let find = |start: &str, end: &str| {
             let name = names.iter().find(|name| name.starts_with(start) && name.ends_with(end));
             name.cloned().ok_or_else(|| format!("The site has no {start}…{end}: it is not built."))
         };
-        Ok(Assets { style_sheet: find("faultline-", ".css")?, icon: find("icon-", ".svg")? })
+        let card = front_page.split_once("property=\"og:image\" content=\"").and_then(|(_, rest)| rest.split_once('"'));
+        Ok(Assets {
+            style_sheet: find("faultline-", ".css")?,
+            icon: find("icon-", ".svg")?,
+            card: card.map(|(card, _)| card.to_owned()),
+        })
     }
 }
 
@@ -50,7 +57,10 @@ pub fn document(links: &Links, article: &Article, navigation: &Navigation, asset
                 }
                 meta property="og:title" content=(title);
                 meta property="og:site_name" content=(say("Faultline manual", "Faultline 手册"));
-                meta name="twitter:card" content="summary";
+                @if let Some(card) = &assets.card {
+                    meta property="og:image" content=(if card.contains("://") { card.clone() } else { links.in_site(card) });
+                }
+                meta name="twitter:card" content=(if assets.card.is_some() { "summary_large_image" } else { "summary" });
                 link rel="icon" href=(links.in_site(&assets.icon)) type="image/svg+xml";
                 link rel="stylesheet" href=(links.in_site(&assets.style_sheet));
                 link rel="stylesheet" href=(links.in_site("manual.css"));

@@ -41,7 +41,9 @@ fn main() -> ExitCode {
 
 fn write(repository: &Path, site: &Path, source: Option<&str>) -> Outcome {
     let files = SOURCES.iter().map(|name| files_in(repository, name)).collect::<Outcome<Vec<_>>>()?.concat();
-    let assets = Assets::among(&names_in(site)?)?;
+    let index = site.join("index.html");
+    let front_page = fs::read_to_string(&index).map_err(|error| failed(&index, &error))?;
+    let assets = Assets::among(&names_in(site)?, &front_page)?;
     let read = |file: &str| {
         let path = repository.join(file);
         fs::read_to_string(&path).map_err(|error| failed(&path, &error))

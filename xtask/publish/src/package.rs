@@ -25,7 +25,7 @@ pub struct Kind {
 /// It grows with the catalogue, and published posts link to its pictures, so it has no limit.
 pub const SITE: Kind =
     Kind { required: &["index.html", "fault-line.js", "faultline.html", "learn", "s"], bytes_max: None };
-pub const EMBED: Kind = Kind { required: &["index.html", "fault-line.js"], bytes_max: Some(14_000_000) };
+pub const EMBED: Kind = Kind { required: &["index.html", "fault-line.js"], bytes_max: Some(20_000_000) };
 
 /// Writes the archive of a published folder, and returns a summary. The same files always give the same bytes.
 pub fn write(site: &Path, archive: &Path, kind: Kind) -> Outcome<String> {

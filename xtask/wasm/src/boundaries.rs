@@ -24,6 +24,8 @@ const OF_LANGUAGE: &str = " of language";
 const CARVE_OUT: &str = "[carve-out ";
 /// An empty section, which asks for a chunk of what other code would otherwise borrow from the chunks of protocols.
 const BORROWED: &str = "[borrowed]";
+/// An empty section, which asks for a chunk for each protocol with all that its sandboxes need.
+const SANDBOXES: &str = "[sandboxes]";
 
 #[derive(Default)]
 pub struct Boundaries {
@@ -35,6 +37,7 @@ pub struct Boundaries {
     language_extensions: Vec<String>,
     carve_outs: BTreeMap<String, Vec<String>>,
     pub has_borrowed: bool,
+    pub has_sandboxes: bool,
 }
 
 impl Boundaries {
@@ -62,6 +65,10 @@ impl Boundaries {
                 (LATER, _) => section = Some(&mut boundaries.later),
                 (BORROWED, _) => {
                     boundaries.has_borrowed = true;
+                    section = None;
+                }
+                (SANDBOXES, _) => {
+                    boundaries.has_sandboxes = true;
                     section = None;
                 }
                 _ if line.starts_with('[') => return Err(format!("modules.txt: `{line}` is not a section.")),

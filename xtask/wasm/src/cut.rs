@@ -77,10 +77,10 @@ pub fn split(
     let old_slots = slots(&main_module)?;
     let chunks = (0..plan.chunks.len())
         .map(|chunk| {
-            let (own, foreign): (Vec<_>, Vec<_>) = new_slots.iter().partition(|(_, id)| plan.chunk(*id) == Some(chunk));
+            let (own, foreign): (Vec<_>, Vec<_>) = new_slots.iter().partition(|(_, id)| plan.contains(chunk, *id));
             let old = old_slots.iter().filter(|(_, id)| plan.fills(Some(chunk), **id)).map(|(slot, id)| (*slot, *id));
             let contents = Contents {
-                belongs: &|index| plan.chunk(ids[&index]) == Some(chunk),
+                belongs: &|index| plan.contains(chunk, ids[&index]),
                 filled: old.chain(own).map(|(slot, id)| (slot, id.index())).collect(),
                 foreign: foreign.into_iter().map(|(slot, id)| (slot, (id.index(), plan.chunk(id)))).collect(),
                 slot_loader: slot_loader.index(),

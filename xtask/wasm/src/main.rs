@@ -40,6 +40,12 @@
 //!
 //! Those from `database` to `comparison` are *extensions*, which only some programs or pages need.
 //!
+//! # A composed embed's chunks
+//!
+//! The page's module is cut a second time, with Live in its main module and without the site. A figure of a sandbox loads one
+//! more chunk, `<protocol>.sandbox`. Any other loads its protocol's usual chunks and `story`, and a program's also `language`
+//! and `database/engines`.
+//!
 //! # The worker's chunks
 //!
 //! Its main module has the simulator and links. The language and each search algorithm are *features*: a feature's

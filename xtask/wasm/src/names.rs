@@ -108,6 +108,14 @@ pub fn is_detail(name: &str) -> bool {
     name.split_once(PROTOCOL).is_some_and(|(_, method)| METHODS.contains(&method))
 }
 
+/// Whether a function is a method of `Protocol` that no sandbox calls.
+pub fn is_of_scenarios(name: &str) -> bool {
+    const METHODS: [&str; 4] = ["scenarios", "first_scenario", "assumptions", "published"];
+    let Some((_, method)) = name.split_once(PROTOCOL) else { return false };
+    // A sandbox about load has a chart.
+    METHODS.contains(&method) || is_detail(name) && method != "charting"
+}
+
 /// The crate and the modules that a function is in, outermost first.
 pub fn modules(name: &str) -> Vec<String> {
     let own_path = own_path(name);

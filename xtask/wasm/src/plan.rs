@@ -10,6 +10,8 @@
 //! chunk, and what it shares with a protocol or another feature into `linked`. An extension's chunk has only what
 //! is reached through its modules alone. An extension of the language depends on `language`, as a catalogue program does.
 
+mod sandboxes;
+
 use crate::boundaries::Boundaries;
 use crate::graph::{Graph, Symbol};
 use crate::names;
@@ -43,6 +45,8 @@ pub struct Plan {
     pub dependencies: Vec<BTreeSet<usize>>,
     functions: HashMap<FunctionId, usize>,
     objects: HashMap<Object, BTreeSet<usize>>,
+    /// All that is in each sandbox's chunk, by its number. Most of it has another home too.
+    copies: BTreeMap<usize, HashSet<Symbol>>,
     /// Functions that are referenced from outside their chunk, and so need a stub.
     pub stubbed: BTreeSet<FunctionId>,
     /// Pairs of a stubbed function and a chunk that takes its address; `None` is the main module.
@@ -54,16 +58,25 @@ impl Plan {
         let main_module = graph.main_module(|name| boundaries.contains(name));
         let moved =
             module.funcs.iter_local().map(|(id, _)| id).filter(|id| !main_module.contains(&Symbol::Function(*id)));
-        let users = Users::of(module, graph, boundaries);
+        let entry_points = entry_points(module, graph, boundaries);
+        let users = Users::of(module, graph, boundaries, &entry_points);
         let home = |id: FunctionId| (id, users.home(Symbol::Function(id), graph.name(id)));
         let mut functions: BTreeMap<FunctionId, String> = moved.map(home).collect();
         merge_small_shared(module, graph, boundaries, &mut functions);
+        let sandboxes = sandboxes::needs(graph, boundaries, &main_module, &entry_points);
+        for (id, chunk) in &mut functions {
+            if sandboxes.get(chunk.as_str()).is_some_and(|needs| needs.contains(&Symbol::Function(*id))) {
+                *chunk = sandboxes::chunk_of(chunk);
+            }
+        }
+
         let objects = objects(graph, &main_module, &functions);
         let mut plan = Plan {
             chunks: FIXED_CHUNKS.map(str::to_owned).to_vec(),
             dependencies: Vec::new(),
             functions: HashMap::new(),
             objects: HashMap::new(),
+            copies: BTreeMap::new(),
             stubbed: BTreeSet::new(),
             address_taken: HashSet::new(),
         };
@@ -75,6 +88,10 @@ impl Plan {
         let numbered = |names: &BTreeSet<String>| names.iter().map(|name| numbers[&**name]).collect();
         plan.objects = objects.iter().map(|(object, names)| (*object, numbered(names))).collect();
         plan.objects.extend(graph.panic_data.iter().map(|object| (*object, BTreeSet::from([LATER]))));
+        for (folder, needs) in sandboxes {
+            plan.copies.extend(numbers.get(&*sandboxes::chunk_of(folder)).map(|chunk| (*chunk, needs)));
+        }
+
         plan.find_stubs(graph);
         plan.dependencies = plan.find_dependencies(graph, boundaries);
         plan
@@ -82,16 +99,15 @@ impl Plan {
 
     fn find_stubs(&mut self, graph: &Graph) {
         for (user, used) in graph.uses() {
-            if let Some(id) = used.function()
-                && let Some(chunk) = self.chunk(id)
-                && !self.is_only_in(user, chunk)
-            {
+            let Some(id) = used.function().filter(|id| self.chunk(*id).is_some()) else { continue };
+            let holders = self.holders(user);
+            if holders.is_empty() || holders.iter().any(|chunk| !self.contains(*chunk, id)) {
                 self.stubbed.insert(id);
             }
         }
         let mut address_taken = HashSet::new();
         for (id, user) in self.stubbed.iter().flat_map(|id| graph.address_takers(*id).iter().map(|user| (*id, *user))) {
-            let chunks = self.chunks_of(user);
+            let chunks = self.holders(user);
             address_taken.extend(chunks.is_empty().then_some((id, None)));
             address_taken.extend(chunks.into_iter().map(|chunk| (id, Some(chunk))));
         }
@@ -124,6 +140,11 @@ impl Plan {
         }
         for (needs, name) in needs.iter_mut().zip(&self.chunks) {
             needs.extend((boundaries.extends_language(name) || name.starts_with(names::PROGRAMS)).then_some(LANGUAGE));
+            let sandbox = sandboxes::chunk_of(name);
+            needs.extend(self.chunks.iter().position(|chunk| *chunk == sandbox));
+        }
+        for sandbox in self.copies.keys() {
+            needs[*sandbox].clear();
         }
         // The transitive closure.
         for _ in &self.chunks {
@@ -146,28 +167,54 @@ impl Plan {
         }
     }
 
-    fn is_only_in(&self, symbol: Symbol, chunk: usize) -> bool {
-        self.chunks_of(symbol) == BTreeSet::from([chunk])
+    /// A symbol's chunks, and those that have a copy of it.
+    fn holders(&self, symbol: Symbol) -> BTreeSet<usize> {
+        let mut chunks = self.chunks_of(symbol);
+        chunks.extend(self.copies.keys().filter(|chunk| self.has_copy(**chunk, symbol)));
+        chunks
     }
 
+    fn has_copy(&self, chunk: usize, symbol: Symbol) -> bool {
+        self.copies.get(&chunk).is_some_and(|symbols| symbols.contains(&symbol))
+    }
+
+    /// Whether a chunk has a function's code.
+    pub fn contains(&self, chunk: usize, id: FunctionId) -> bool {
+        self.chunk(id) == Some(chunk) || self.has_copy(chunk, Symbol::Function(id))
+    }
+
+    /// The chunk that a stub loads for this function.
     pub fn chunk(&self, id: FunctionId) -> Option<usize> {
         self.functions.get(&id).copied()
     }
 
     /// Whether a chunk, or the main module, fills a function's address slot, with the function or with a stub.
     pub fn fills(&self, chunk: Option<usize>, id: FunctionId) -> bool {
-        self.chunk(id) == chunk || self.address_taken.contains(&(id, chunk))
+        let has_code = chunk.map_or(self.chunk(id).is_none(), |chunk| self.contains(chunk, id));
+        has_code || self.address_taken.contains(&(id, chunk))
     }
 
     /// Whether a chunk contains an object.
     pub fn contains_object(&self, chunk: usize, object: Object) -> bool {
         self.objects.get(&object).is_some_and(|chunks| chunks.contains(&chunk))
+            || self.has_copy(chunk, Symbol::Object(object))
     }
 
     /// Whether an object stays in the main module.
     pub fn keeps(&self, object: Object) -> bool {
         !self.objects.contains_key(&object)
     }
+}
+
+/// Each protocol's entry points, by its folder.
+fn entry_points(module: &Module, graph: &Graph, boundaries: &Boundaries) -> BTreeMap<String, Vec<Symbol>> {
+    let mut entry_points: BTreeMap<String, Vec<Symbol>> = BTreeMap::new();
+    for (id, _) in module.funcs.iter_local().filter(|(id, _)| !boundaries.is_later(graph.name(*id))) {
+        if let Some(folder) = names::entry_point(graph.name(id)) {
+            entry_points.entry(folder).or_default().push(Symbol::Function(id));
+        }
+    }
+    entry_points
 }
 
 /// The symbols that each kind of visit needs.
@@ -189,14 +236,13 @@ struct Users {
 }
 
 impl Users {
-    fn of(module: &Module, graph: &Graph, boundaries: &Boundaries) -> Users {
-        let mut entry_points: BTreeMap<String, Vec<Symbol>> = BTreeMap::new();
-        for (id, _) in module.funcs.iter_local().filter(|(id, _)| !boundaries.is_later(graph.name(*id))) {
-            if let Some(folder) = names::entry_point(graph.name(id)) {
-                entry_points.entry(folder).or_default().push(Symbol::Function(id));
-            }
-        }
-        let needs = |entry_points: Vec<Symbol>| graph.reach(entry_points, |name| boundaries.is_later(name));
+    fn of(
+        module: &Module,
+        graph: &Graph,
+        boundaries: &Boundaries,
+        entry_points: &BTreeMap<String, Vec<Symbol>>,
+    ) -> Users {
+        let needs = |functions: &[Symbol]| graph.reach(functions.iter().copied(), |name| boundaries.is_later(name));
         let every_protocol = graph.main_module(|name| boundaries.is_later(name) || names::protocol(name).is_some());
         let mut features: BTreeMap<&str, Vec<Symbol>> = BTreeMap::new();
         for (id, _) in module.funcs.iter_local() {
@@ -224,7 +270,7 @@ impl Users {
             features: features.into_iter().map(feature_needs).collect(),
             every_protocol,
             outside_protocols: if boundaries.has_borrowed { graph.outside_protocols() } else { HashSet::new() },
-            protocols: entry_points.into_iter().map(|(folder, entry_points)| (folder, needs(entry_points))).collect(),
+            protocols: entry_points.iter().map(|(folder, functions)| (folder.clone(), needs(functions))).collect(),
             without_programs: graph.main_module(|name| PROGRAM_CRATES.iter().any(|it| names::is_in(name, it))),
         }
     }

@@ -211,6 +211,18 @@ pub(crate) enum Gauge {
     Backlog(String),
 }
 
+/// A scenario without what has been played in it: a sandbox keeps only its own faults.
+pub fn blank(scenario: &Scenario) -> Scenario {
+    let Some(sandbox) = scenario.sandbox() else {
+        return Scenario { faults: Vec::new(), schedule: None, ..scenario.clone() };
+    };
+
+    let topology = scenario.protocol.topology(&scenario.values);
+    let notation = Notation::new(scenario.protocol, &topology);
+    let faults = sandbox.spec.faults.iter().filter_map(|fault| notation.fault(fault).ok()).collect();
+    Scenario { faults, until: sandbox.spec.until, ..scenario.clone() }
+}
+
 impl Composition {
     /// `origin` is the sandbox as it opens.
     pub fn of_sandbox(sandbox: &Sandbox, origin: &Scenario) -> Result<Composition, Problem> {
@@ -274,18 +286,6 @@ impl ShownRun {
     pub(crate) fn is_open_ended(&self) -> bool {
         let takes_input = |it: &Composition| it.buttons().next().is_some() || it.has_own_tries();
         self.scenario.values.is_sandbox() || (self.is_composed() && takes_input(self.composition()))
-    }
-
-    /// The scenario without what has been played in it: a sandbox keeps only its own faults.
-    pub fn blank(&self) -> Scenario {
-        let scenario = &self.scenario;
-        let Some(sandbox) = scenario.sandbox() else {
-            return Scenario { faults: Vec::new(), schedule: None, ..scenario.clone() };
-        };
-
-        let notation = Notation::new(scenario.protocol, &self.topology);
-        let faults = sandbox.spec.faults.iter().filter_map(|fault| notation.fault(fault).ok()).collect();
-        Scenario { faults, until: sandbox.spec.until, ..scenario.clone() }
     }
 
     /// When playback begins: at the start, or after a warm-up.

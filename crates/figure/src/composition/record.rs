@@ -20,7 +20,7 @@ pub struct Recording {
 impl Recording {
     /// Of the inputs until `now`. The run decides what kind of try that is.
     pub fn of(run: &ShownRun, values_before: Values, now: Instant) -> Recording {
-        let given = run.blank().faults;
+        let given = super::blank(&run.scenario).faults;
         let faults = run.scenario.faults.iter().filter(|fault| !given.contains(fault));
         let mut inputs: Vec<_> = faults.filter_map(|fault| Some((time_of(run, fault)?, fault))).collect();
         sort_by_key(&mut inputs, |(at, _)| *at);

@@ -51,7 +51,7 @@ impl Guide {
     pub fn start(run: &ShownRun, index: usize) -> Option<Guide> {
         let composition = run.composition().clone();
         let mut scenario = if composition.has_own_tries() {
-            run.blank()
+            crate::composition::blank(&run.scenario)
         } else {
             Scenario { figure_edits: run.scenario.figure_edits.clone(), ..run.scenario.origin?.scenario() }
         };

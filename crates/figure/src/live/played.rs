@@ -4,11 +4,8 @@ use super::{Guide, Outcome, Pace, Stop, horizon};
 use crate::ShownRun;
 use faultline_scenario::Scenario;
 use faultline_scenario::window::long_enough;
-use faultline_sim::driver::Limits;
 use faultline_sim::time::Instant;
 use faultline_text::Text;
-
-const EVENTS_MAX: u32 = 20_000;
 
 pub struct Played {
     /// With all its inputs.
@@ -67,5 +64,5 @@ fn simulate(scenario: Scenario, now: Instant) -> ShownRun {
     if scenario.values.is_sandbox() {
         return horizon::run_beyond(scenario, now);
     }
-    ShownRun::within(long_enough(scenario), Limits { events_max: EVENTS_MAX, ..Limits::default() })
+    ShownRun::at_once(long_enough(scenario))
 }

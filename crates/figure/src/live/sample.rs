@@ -45,7 +45,7 @@ pub fn sample(run: &ShownRun) -> Option<ShownRun> {
         _ => None,
     });
 
-    let mut faults = run.blank().faults;
+    let mut faults = crate::composition::blank(&run.scenario).faults;
     let at = |index: u64| run.warmed_up() + run.topology.base_latency.times(SPACING_LATENCIES * index);
     faults.extend(operations.zip(1..).filter_map(|(fault, index)| fault.at_point(InjectionPoint::At(at(index)))));
 

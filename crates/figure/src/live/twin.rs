@@ -3,11 +3,7 @@
 use super::Guide;
 use crate::ShownRun;
 use crate::composition::{Settings, TryKind};
-use faultline_sim::driver::Limits;
 use faultline_text::Text;
-
-/// It is simulated again for every input, on the main thread.
-const EVENTS_MAX: u32 = 20_000;
 
 pub struct Twin {
     pub run: ShownRun,
@@ -34,7 +30,7 @@ impl Twin {
             return None;
         }
 
-        let run = ShownRun::within(scenario, Limits { events_max: EVENTS_MAX, ..Limits::default() });
+        let run = ShownRun::at_once(scenario);
         let labels = [own, &run].map(|run| label(run, settings));
         Some(Twin { run, is_first: script.is_some_and(|script| script.kind == TryKind::Fix), labels })
     }

@@ -351,11 +351,9 @@ impl Stage {
         shown.retain(|link| link.iter().all(|end| layout.slots[end.index()].is_placed()));
 
         let mut ground = self.subject.draw(&source);
-        if !run.composition().zones.is_empty() {
-            ground.extend(zones::draw(&source));
-        }
         ground.extend(links::draw(&source, &shown));
         ground.extend(links::highlights(&source));
+        ground.extend(zones::draw(&source));
         let links = shown.into_iter().map(|[one, other]| ([one, other], routes.between(one, other))).collect();
         let mut shot = Shot { ground, links, ..Shot::default() };
 

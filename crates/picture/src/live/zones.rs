@@ -35,7 +35,18 @@ pub(super) fn draw(source: &Source) -> Option<Sprite> {
             let frame = Area { height: area.height + NAME_PX - PADDING_PX / 2.0, ..area };
             svg::rect(&mut text, "zone", frame, 10.0);
             let corner = (frame.x + PADDING_PX, frame.y + frame.height - 6.0);
-            Style::KEY.write(&mut text, corner, zone.name.in_language(source.language), frame.width - 2.0 * PADDING_PX);
+            let name = zone.name.in_language(source.language);
+            let room = frame.width - 2.0 * PADDING_PX;
+
+            // A wire passes behind the name.
+            let backing = Area {
+                x: corner.0 - 2.0,
+                y: corner.1 - 11.0,
+                width: Style::KEY.width(name).min(room) + 4.0,
+                height: 14.0,
+            };
+            svg::rect(&mut text, "ground", backing, 3.0);
+            Style::KEY.write(&mut text, corner, name, room);
         }
     }
     (!text.is_empty()).then(|| Sprite::new(Key::Zones, ORIGIN, &text))

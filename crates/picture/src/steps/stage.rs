@@ -78,7 +78,7 @@ pub fn height(run: &ShownRun, picture: Picture, width: f64, language: Language) 
 /// The same for a pair.
 pub fn pair_height(run: &ShownRun, other: &ShownRun, width: f64, language: Language) -> f64 {
     let picture = PairPicture::of(&Pair::of(run, run.outline(), other), width, language);
-    (picture.height() + SCROLL_MARGIN_PX).min(EMBED_PX_MAX)
+    picture.height() + SCROLL_MARGIN_PX
 }
 
 /// The subject at one event, centred in this width.

@@ -61,16 +61,34 @@ pub fn of_comparison(id: &str) -> String {
 }
 
 /// The state of a page that has just been opened at an address.
-pub fn first(text: &str, Browser { language, theme, still, framed }: Browser) -> State {
+pub fn first(text: &str, browser: Browser) -> State {
+    let text = text.trim_start_matches('#');
+
+    // A link's run comes at once, because running the front page's first would download that protocol.
+    if let Ok(Named::Run(_)) = Address::of(text).route()
+        && let Ok(mut link) = Link::read(text, CATALOGUE)
+    {
+        let is_embedded = link.embed;
+        let player = player_of(&mut link, is_embedded);
+        let mut state = State { opened_address: text.into(), links_opened: 1, ..with_player(player, browser) };
+        show(&mut state, link);
+        return state;
+    }
+
     let listed = CATALOGUE.find(FRONT_SANDBOX).unwrap_or_else(opening);
-    let state = State {
+    let player = PlayerState::open(listed.scenario(), Some(ScenarioHandle(listed.scenario_spec)));
+    visit(&with_player(player, browser), text)
+}
+
+fn with_player(player: PlayerState, Browser { language, theme, still, framed }: Browser) -> State {
+    State {
         language,
         theme,
         frame: Default::default(),
         picture: None,
         preferred_picture: None,
         route: Route::Front,
-        player: PlayerState::open(listed.scenario(), Some(ScenarioHandle(listed.scenario_spec))),
+        player,
         unfolded: Default::default(),
         announcement: Default::default(),
         says_when_shown: false,
@@ -88,8 +106,7 @@ pub fn first(text: &str, Browser { language, theme, still, framed }: Browser) ->
         visits: 0,
         still,
         framed,
-    };
-    visit(&state, text)
+    }
 }
 
 /// The state after going to an address.
@@ -228,19 +245,59 @@ fn set_appearance(state: &mut State, language: Option<Language>, theme: Option<f
 }
 
 fn open(state: &mut State, mut link: Link) {
-    let opens_comparison = link.diagram() != link.picture;
-    link.picture = link.diagram();
-
     let shown = &state.player.run.scenario;
     let is_same_figure = *shown == link.scenario && shown.figure_edits.as_ref() == link.scenario.figure_edits.as_ref();
     let same_run = state.route == Route::Scenario && is_same_figure && link.beside.is_none();
     let is_embed = stays_embedded(state);
-    set_appearance(state, link.language, link.theme);
     if is_embed && same_run {
-        state.picture = link.picture.or(state.picture);
+        set_appearance(state, link.language, link.theme);
+        state.picture = link.diagram().or(state.picture);
         state.follow_picture();
         return seek_embed(state, &link);
     }
+
+    let is_embedded = is_embed || link.embed;
+    state.player = player_of(&mut link, is_embedded);
+    show(state, link);
+}
+
+/// Runs a link, and takes from it the run beside it.
+fn player_of(link: &mut Link, is_embedded: bool) -> PlayerState {
+    let warning = link.warning();
+    let mut player = PlayerState::open(link.scenario.clone(), link.scenario_spec.map(ScenarioHandle));
+    if is_embedded && latest_instant(link).is_none() && link.diagram().is_none_or(|it| it == Picture::Live) {
+        // A composed figure begins with its first try, whatever its link has played.
+        if let Some(guide) = Guide::opening(&player.run) {
+            link.digest = None;
+            player = PlayerState::open(guide.scenario, player.scenario_spec);
+        }
+    }
+
+    player.as_written = link.is_as_written(CATALOGUE);
+    if !player.is_sandbox() {
+        player.suited_picture = suited_to(&player.run);
+    }
+    player.expected = link.digest;
+    let whole = link.digest.filter(|_| !partial_run::is_begun(&player.run));
+    player.warning = warning.or_else(|| whole.and_then(|digest| link::mismatch(digest, player.run.digest)));
+    player.section = section_of(link, &player.run);
+    player.range = link.play.unwrap_or_default();
+    player.run_to(latest_instant(link));
+
+    let opens_comparison = link.diagram() != link.picture;
+    link.picture = link.diagram();
+    player.compare_with(link.compare.first().copied());
+    player.compare_settings(link.beside.take());
+    if opens_comparison && player.compared.is_some() {
+        player.section = Some(Section::Compare);
+    }
+    player
+}
+
+/// Shows the player's run as its link says.
+fn show(state: &mut State, link: Link) {
+    let is_embed = stays_embedded(state);
+    set_appearance(state, link.language, link.theme);
     state.frame.embedded = is_embed || link.embed;
     state.frame.is_puzzle = link.is_puzzle || is_embed && state.frame.is_puzzle;
     state.frame.repeats = link.repeats || is_embed && state.frame.repeats;
@@ -252,35 +309,11 @@ fn open(state: &mut State, mut link: Link) {
     state.frame.read_only = link.readonly || state.frame.reveals || is_embed && state.frame.read_only;
     state.picture = link.picture.or(state.picture.filter(|_| is_embed && !link.scenario.values.is_sandbox()));
     state.has_draft_error = link.view.iter().any(|key| key == DRAFT);
-    let warning = link.warning();
-    let mut player = PlayerState::open(link.scenario.clone(), link.scenario_spec.map(ScenarioHandle));
-    if state.frame.embedded && latest_instant(&link).is_none() && link.picture.is_none_or(|it| it == Picture::Live) {
-        // A composed figure begins with its first try, whatever its link has played.
-        if let Some(guide) = Guide::opening(&player.run) {
-            link.digest = None;
-            player = PlayerState::open(guide.scenario, player.scenario_spec);
-        }
-    }
-    player.as_written = link.is_as_written(CATALOGUE);
-    if !player.is_sandbox() {
-        player.suited_picture = suited_to(&player.run);
-    }
-    player.expected = link.digest;
-    let whole = link.digest.filter(|_| !partial_run::is_begun(&player.run));
-    player.warning = warning.or_else(|| whole.and_then(|digest| link::mismatch(digest, player.run.digest)));
-    player.section = section_of(&link, &player.run);
-    player.range = link.play.unwrap_or_default();
-    player.run_to(latest_instant(&link));
-    player.compare_with(link.compare.first().copied());
-    player.compare_settings(link.beside.take());
-    if opens_comparison && player.compared.is_some() {
-        player.section = Some(Section::Compare);
-    }
-    if state.frame.is_lesson {
-        player.unfolded = Some(Shared::new(player.run.outline().as_lesson(&player.run)));
-    }
-    state.player = player;
     state.route = Route::Scenario;
+
+    if state.frame.is_lesson {
+        state.player.unfolded = Some(Shared::new(state.player.run.outline().as_lesson(&state.player.run)));
+    }
     if let Some(other) = state.player.compared.as_ref().filter(|_| state.is_one_of_two()) {
         state.player.unfolded = Some(Shared::new(state.player.outline().with_columns_of(&state.player.run, other)));
     }

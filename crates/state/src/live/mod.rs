@@ -10,14 +10,12 @@ pub use beside::Beside;
 pub use playback::{Playback, Toolbar, Tools};
 
 use crate::edit::{edit, setting};
-use crate::partial_run::MAIN_THREAD_EVENTS_MAX;
 use crate::shared::Shared;
 use crate::{PlayerState, Route, ScenarioEdit, State, partial_run};
 use faultline_figure::ShownRun;
-use faultline_figure::composition::Try;
+use faultline_figure::composition::{self, Try};
 use faultline_figure::live::{Applied, Guide, Input, Status, horizon};
 use faultline_scenario::link::Picture;
-use faultline_scenario::notation::Notation;
 use faultline_scenario::words::Words;
 use faultline_scenario::{About, Scenario};
 use faultline_sim::fault::FAULTS_MAX;
@@ -63,7 +61,7 @@ pub(crate) fn act(state: &mut State, command: Command) {
         Command::LeaveTry => state.player.history.is_demonstration = false,
         Command::Explain(property) => explain(state, property),
         Command::StartOver => start_over(state, untouched(&state.player)),
-        Command::StartBlank => start_over(state, state.player.run.blank()),
+        Command::StartBlank => start_over(state, composition::blank(&state.player.run.scenario)),
         Command::StartTry(index) => start_try(state, index),
     }
 }
@@ -96,7 +94,7 @@ fn demonstrate(state: &mut State, input: &Input, now: Instant) {
 }
 
 fn simulate(player: &PlayerState, scenario: Scenario, now: Instant, input: &Input) -> Result<Shared<ShownRun>, Text> {
-    if player.cursor >= MAIN_THREAD_EVENTS_MAX {
+    if player.cursor >= ShownRun::AT_ONCE_EVENTS_MAX {
         return Err(words::TOO_LATE);
     }
     if !player.is_sandbox() {
@@ -175,15 +173,9 @@ fn start_try(state: &mut State, index: usize) {
 
 /// A sandbox keeps the link's settings, but not what the link's author has played.
 fn untouched(player: &PlayerState) -> Scenario {
-    let mut scenario = Scenario { figure_edits: player.run.scenario.figure_edits.clone(), ..(*player.author).clone() };
+    let scenario = Scenario { figure_edits: player.run.scenario.figure_edits.clone(), ..(*player.author).clone() };
     // What the author of a composed figure has played is its opening state.
-    if let Some(sandbox) = scenario.sandbox().filter(|_| !player.run.is_composed()) {
-        let topology = scenario.protocol.topology(&scenario.values);
-        let notation = Notation::new(scenario.protocol, &topology);
-        scenario.faults = sandbox.spec.faults.iter().filter_map(|fault| notation.fault(fault).ok()).collect();
-        scenario.until = sandbox.spec.until;
-    }
-    scenario
+    if scenario.sandbox().is_some() && !player.run.is_composed() { composition::blank(&scenario) } else { scenario }
 }
 
 impl State {

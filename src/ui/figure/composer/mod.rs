@@ -70,7 +70,8 @@ pub(super) fn panel(editing: &Editing, recorder: &Recorder) -> Html {
 /// What the author has played is part of the link, and every reader would see it replayed.
 fn played(editing: &Editing) -> Option<Html> {
     let run = &editing.app.state.player.run;
-    let count = run.scenario.faults.len().saturating_sub(run.blank().faults.len());
+    let count =
+        run.scenario.faults.len().saturating_sub(faultline_figure::composition::blank(&run.scenario).faults.len());
     if count == 0 || !run.composition().listed_tries().is_empty() {
         return None;
     }

@@ -54,9 +54,7 @@ const STEPS_HINT: Text = Text::new(
 pub fn ScenarioPage(AppProps { app }: &AppProps) -> Html {
     html! {
         <main class="page">
-            if app.state.is_composed_embed() {
-                { live::stage(app) }
-            } else if app.state.player.run.scenario.own_source().is_some() {
+            if app.state.player.run.scenario.own_source().is_some() {
                 <Playground app={app.clone()} />
             } else if app.state.player.is_sandbox() && app.state.frame.only.is_none() {
                 { sandbox::screen(app) }

@@ -176,3 +176,32 @@ fn the_same_input_gives_the_same_bytes() {
         assert!(others.iter().all(|other| other.main_module == first.main_module && other.chunks == first.chunks));
     }
 }
+
+#[test]
+fn a_sandbox_loads_one_chunk_and_its_scenarios_the_rest() {
+    const SCENARIOS: &str = "<faultline_locks::lease::Lock as faultline_protocol::protocol::Protocol>::scenarios";
+    let planned = Program::calling(&[LEASE, SCENARIOS, RAFT])
+        .function(LEASE, &[Call("util::sort"), Use("VTABLE")])
+        .function(SCENARIOS, &[Call("util::sort"), Use("QUESTIONS")])
+        .function(RAFT, &[Call("util::sort"), Use("VTABLE")])
+        .function("util::sort", &[Use("TEXT")])
+        .function("util::method", &[])
+        .data("VTABLE", Vtable("util::method"))
+        .data("TEXT", Text("shared"))
+        .data("QUESTIONS", Text("questions"))
+        .plan("[sandboxes]\n");
+    assert!(planned.dependencies("locks/lease.sandbox").is_empty());
+    assert_eq!(planned.chunks_with("QUESTIONS"), ["locks/lease"]);
+
+    let sort = ["util::sort", "shared"];
+    let expected: [&[&str]; 7] = [
+        &[MAIN, "load locks/lease.sandbox", LEASE],
+        &sort,
+        &["util::method", "load linked", "load locks/lease", SCENARIOS],
+        &sort,
+        &["questions", "load consensus/raft.sandbox", RAFT],
+        &sort,
+        &["util::method"],
+    ];
+    assert_runs(&planned, &expected.concat());
+}
