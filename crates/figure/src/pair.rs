@@ -135,16 +135,25 @@ impl<'a> Pair<'a> {
     }
 
     /// The lines that are written only once if the sides are not level. They end where the rows differ, or where
-    /// each side has a note of its own.
+    /// a note is true of one side only.
     pub fn beginning(&self) -> &[Line] {
         let end = self.lines.iter().position(|line| self.is_parting(line)).unwrap_or(0);
         let common = &self.lines[..end.min(self.first_difference.unwrap_or(end))];
-        let two_notes = common.iter().position(|line| self.has_two_notes(line));
-        &common[..two_notes.unwrap_or(common.len())]
+        let own_note = common.iter().position(|line| self.has_own_note(line));
+        &common[..own_note.unwrap_or(common.len())]
     }
 
-    fn has_two_notes(&self, line: &Line) -> bool {
-        matches!(self.notes(line.rows), [Some(left), Some(right)] if left != right)
+    fn has_own_note(&self, line: &Line) -> bool {
+        let narration = |side: usize| {
+            let Side { run, rows, .. } = &self.sides[side];
+            Some(run.scene(rows.get(line.rows[side]?)?.event).narration)
+        };
+        match self.notes(line.rows) {
+            [None, None] => false,
+            [Some(left), Some(right)] => left != right,
+            // Equal rows may hide a difference, such as the key that a timer's retry will carry.
+            _ => narration(0) != narration(1),
+        }
     }
 
     /// A fold only summarises, so two that differ do not part the runs. A verdict and its cause belong to one run.

@@ -67,6 +67,10 @@ impl History {
         Some(past)
     }
 
+    pub fn is_demonstration(&self) -> bool {
+        self.is_demonstration
+    }
+
     /// Whether the scenario is no longer the one that was opened.
     pub fn is_edited(&self) -> bool {
         !self.undo.is_empty()

@@ -90,7 +90,12 @@ pub(super) fn names(editing: &Editing) -> Html {
         let usual = run.unedited().topology.display_name(node);
         fields.push(name_field(editing, format!("figure-node-{}", spec.name), usual, &named));
     }
-    html! { <div class="figure-form figure-names">{ for fields }</div> }
+    html! {
+        <section>
+            <h3>{ editing.app.text(&Text::new("Names of the nodes", "节点名称")) }</h3>
+            <div class="figure-form figure-names">{ for fields }</div>
+        </section>
+    }
 }
 
 fn column(editing: &Editing, sheet: &Sheet, column: usize) -> Html {

@@ -118,10 +118,10 @@ pub fn Editor(AppProps { app }: &AppProps) -> Html {
     };
 
     html! {
-        <Modal app={app.clone()} title={words::EDIT_FIGURE} focus="close-sharing" {on_press} plays={is_live}>
+        <Modal app={app.clone()} title={words::EDIT_FIGURE} focus="close-sharing" {on_press} plays={is_live} stays={recorder.is_some()}>
             <div class="figure-editor" onkeydown={switches::on_key(&editing)}>
                 { style_sheet("figure") }
-                <div class="figure-canvas">
+                <div class="figure-canvas" onkeydown={composer::on_key(&recorder)}>
                     if is_live { { composer::preview(&editing, &recorder) } }
                     <div class="options">{ options::image_frame(app, &settings, request.as_ref()) }</div>
                     if !is_live { <p class="small muted">{ app.text(&if has_rows { HINT } else { NAMES_HINT }) }</p> }

@@ -24,7 +24,7 @@ pub fn Notice(AppProps { app }: &AppProps) -> Html {
     let shown = (!app.state.shares).then(|| (run.clone(), player.compared.clone(), app.state.diagram()));
     let all = use_memo(shown, |_| resolved::of(&app.state).unapplied());
     if let Some(error) = run.figure_error() {
-        return html! { <p class="warning" id="figure-error" role="status">{ app.text(&error) }</p> };
+        return html! { <p class="warning" id="figure-error" role="status" tabindex="0">{ app.text(&error) }</p> };
     }
 
     let is_edited = run.figure_edits().is_some();

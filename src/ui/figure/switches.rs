@@ -121,7 +121,7 @@ pub(super) fn history(editing: &Editing) -> Html {
         <p class="figure-history">
             { button(editing, "figure-undo", words::UNDO, Some(icon::UNDO), can_undo(player), Action::Undo) }
             { button(editing, "figure-redo", words::REDO, Some(icon::REDO), player.history.next_redo().is_some(), Action::Redo) }
-            { button(editing, "figure-reset", Text::new("Reset", "全部还原"), None, has_edits, Action::Change(ScenarioEdit::Figure(None))) }
+            { button(editing, "figure-reset", Text::new("Reset all", "全部还原"), None, has_edits, Action::Change(ScenarioEdit::Figure(None))) }
         </p>
     }
 }
@@ -135,8 +135,9 @@ fn button(
     action: Action,
 ) -> Html {
     let handler = editing.clone();
-    let onclick = move |_: MouseEvent| handler.then(action.clone());
-    html! { <button class="button" {id} disabled={!is_enabled} {onclick}>{ sign.map(icon) }{ editing.app.text(&name) }</button> }
+    let onclick = is_enabled.then(|| Callback::from(move |_: MouseEvent| handler.then(action.clone())));
+    // A disabled button would lose the focus.
+    html! { <button class="button" {id} aria-disabled={(!is_enabled).then_some("true")} {onclick}>{ sign.map(icon) }{ editing.app.text(&name) }</button> }
 }
 
 /// The usual keys for undo and redo. A text field has its own.

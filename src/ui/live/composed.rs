@@ -84,7 +84,14 @@ fn tools(parts: &Parts) -> Html {
 
 /// A try's outcome stands with the run that it is about.
 fn side(parts: &Parts, label: &Text, status: Status, outcome: Option<&Outcome>) -> Html {
-    let line = outcome.map(|outcome| guide::outcome_line(parts, outcome)).or_else(|| verdict(parts, status));
+    // What else fails in a try is said with its outcome.
+    let about = parts.playback.current_try().and_then(|index| parts.tries().get(index)?.property);
+    let is_aside = matches!(status, Status::Violated(property) if about.is_some_and(|about| about != property.id));
+    let line = match outcome {
+        Some(outcome) => Some(guide::outcome_line(parts, outcome)),
+        None if is_aside => None,
+        None => verdict(parts, status),
+    };
     html! { <div class="live-side" role="status"><b>{ parts.app.text(label) }</b>{ line }</div> }
 }
 

@@ -189,8 +189,19 @@ impl Component for Live {
         let state = &context.props().app.state;
         let look = &context.props().look;
         let mut playback = Playback::with(if look.is_composed() { Tools::Listed } else { Tools::All }, &state.player);
-        if matches!(look, Look::Preview(_) | Look::Recording) {
+        let dispatcher = &context.props().app.dispatcher;
+        if matches!(look, Look::Preview(_)) && Guide::opening(&state.player.run).is_some() {
+            // The preview opens as the embed does.
+            match Guide::opening(&state.player.run).filter(|guide| guide.leads(&state.player.run)) {
+                Some(guide) => playback.return_to(guide),
+                None => dispatcher.emit(playback.start_try(0)),
+            }
+        } else if matches!(look, Look::Preview(_) | Look::Recording) {
             playback.leave_try();
+            // What a sandbox has played by itself is no part of the author's figure.
+            if state.player.history.is_demonstration() {
+                dispatcher.emit(Action::Live(Command::StartBlank));
+            }
         } else if let Some(guide) = LEFT_TRY.take()
             && state.picture == Some(Picture::Live)
         {

@@ -21,12 +21,15 @@ pub struct ModalProps {
     /// Whether the run goes on playing, because the dialog shows it.
     #[prop_or_default]
     pub plays: bool,
+    /// Whether it has work in progress, which must be ended first.
+    #[prop_or_default]
+    pub stays: bool,
     pub children: Html,
 }
 
 /// It is open while it is mounted.
 #[component]
-pub fn Modal(ModalProps { app, title, focus, on_press, plays, children }: &ModalProps) -> Html {
+pub fn Modal(ModalProps { app, title, focus, on_press, plays, stays, children }: &ModalProps) -> Html {
     let dialog = use_node_ref();
     use_effect_with(*focus, {
         let dialog = dialog.clone();
@@ -60,7 +63,7 @@ pub fn Modal(ModalProps { app, title, focus, on_press, plays, children }: &Modal
             { style_sheet("sharing") }
             <div class="dialog-head">
                 <h2 id="sharing-title">{ app.text(title) }</h2>
-                <button class="quiet" id="close-sharing" aria-label={name.clone()} title={name} onclick={close}>{ icon(icon::CLOSE) }</button>
+                <button class="quiet" id="close-sharing" aria-label={name.clone()} title={name} disabled={*stays} onclick={close}>{ icon(icon::CLOSE) }</button>
             </div>
             { children.clone() }
         </dialog>

@@ -4,10 +4,12 @@ use super::SettingsHandle;
 use super::settings::{ExportRequest, HEIGHT_PX_MAX, HEIGHT_PX_MIN, Setting, Settings, has_code, remember_image_frame};
 use crate::ui::context::AppContext;
 use faultline_export::WIDTH_PX;
+use faultline_figure::live::Played;
 use faultline_link::Theme;
 use faultline_picture::source::qr_refusal;
 use faultline_scenario::link::Picture;
-use faultline_state::Section;
+use faultline_state::live::Command;
+use faultline_state::{Action, Section};
 use faultline_text::{Language, Text};
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
@@ -52,6 +54,7 @@ pub fn options(app: &AppContext, handle: &SettingsHandle, request: Option<&Expor
     };
     html! {
         <div class="options">
+            if !handle.format.is_linked() && app.state.player.is_live() && app.state.tries().len() > 1 { { guided_try(app) } }
             if has(Setting::Range) { { time_range(app, handle) } }
             if has(Setting::WholeRun) {
                 { check("whole", Text::new("Whole run", "整次运行"), handle.whole, |settings| settings.whole ^= true) }
@@ -116,6 +119,29 @@ pub fn image_frame(app: &AppContext, handle: &SettingsHandle, request: Option<&E
                 <p class="small warning" id="no-qr-code" role="status">{ app.text(&why) }</p>
             }
         </>
+    }
+}
+
+/// A file shows one try. Choosing another starts that on the page.
+fn guided_try(app: &AppContext) -> Html {
+    let run = &app.state.player.run;
+    let played = Played::of(run, true).map(|played| played.guide.index);
+    let dispatcher = app.dispatcher.clone();
+    let onchange = move |event: Event| {
+        if let Ok(index) = event.target_unchecked_into::<HtmlSelectElement>().value().parse() {
+            dispatcher.emit(Action::Live(Command::StartTry(index)));
+        }
+    };
+    html! {
+        <label>
+            <span>{ app.text(&Text::new("Try", "实验")) }</span>
+            <select class="field" id="export-try" {onchange}>
+                if played.is_none() { <option selected=true>{ app.text(&Text::new("as played", "当前的操作")) }</option> }
+                { for app.state.tries().iter().enumerate().map(|(index, script)| html! {
+                    <option value={index.to_string()} selected={played == Some(index)}>{ app.text(&script.name) }</option>
+                }) }
+            </select>
+        </label>
     }
 }
 

@@ -6,6 +6,7 @@ use super::{
     Button, Command, Composition, Control, ControlKind, Deed, Description, Entry, Gauge, Settings, Step, Target, Tier,
     Traffic, Try, TryKind, Wait, Zone,
 };
+use faultline_link::parsing::{is_near, nearest};
 use faultline_protocol::{Parameter, Value};
 use faultline_scenario::Scenario;
 use faultline_scenario::notation::is_fault_key;
@@ -49,7 +50,7 @@ pub(super) fn read(base: Composition, description: &Description, scenario: &Scen
         let lines = description.walk();
         let line = lines.iter().position(|(_, own)| std::ptr::eq(*own, entry)).unwrap_or(0);
         let key = lines.iter().take(line + 1).rfind(|(depth, _)| *depth == 0).map_or("", |(_, top)| &top.key);
-        Problem { line, text: say!("In `{key}`: {text}", "`{key}` 中：{}", text.zh) }
+        Problem { line, text: say!("In “{key}”: {text}", "“{key}”中：{}", text.zh) }
     })
 }
 
@@ -351,8 +352,15 @@ fn value<'a>(entry: &'a Entry, parameter: &Parameter, text: &str) -> Read<'a, Va
 }
 
 fn unknown(word: &str, what: Text, known: &[&str]) -> Text {
+    let meant = nearest(word, known.iter().copied()).filter(|meant| is_near(word, meant));
+    let guess = meant.map_or(Text::NONE, |meant| say!(" Did you mean “{meant}”?", "是否想输入“{meant}”？"));
     let known = if known.is_empty() { "-".to_owned() } else { known.join(", ") };
-    say!("there is no {what} “{word}”. Expected one of: {known}", "没有{}“{word}”。可选值：{known}", what.zh)
+    say!(
+        "there is no {what} “{word}”.{guess} Expected one of: {known}",
+        "没有{}“{word}”。{}可选值：{known}",
+        what.zh,
+        guess.zh
+    )
 }
 
 fn expected_one(keys: &[&str]) -> Text {

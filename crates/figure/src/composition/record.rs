@@ -34,10 +34,11 @@ impl Recording {
             since = since.max(*at);
         }
 
-        // What the inputs lead to belongs to the try, even if its author has stopped before that.
+        // A violation ends the try, whenever its author has stopped. A fix then ends at that moment too, with the response in flight.
         let asked = run.asked().map(|asked| asked.property.id);
         let violation = violations(run).min_by_key(|(event, property)| (Some(property.id) != asked, *event));
-        let end = violation.map_or(now, |(event, _)| now.max(run.trace.event(event).at));
+        let end = violation.map(|(event, _)| run.trace.event(event).at).filter(|at| *at >= since);
+        let end = end.map_or(now, |at| at + Span::micros(run.topology.base_latency.as_micros() / 2));
         let has_only_operations = inputs.iter().all(|(_, fault)| matches!(fault, Fault::CustomFault { .. }));
         let failure = match Status::of(run, &Pace::of(run), run.len().saturating_sub(1)) {
             Status::Stuck(property) if violation.is_none() => Some(property),

@@ -5,7 +5,7 @@ use super::input::{Input, NOW};
 use super::outcome::{Outcome, settled, worst_moment};
 use super::pace::{Pace, idle_at};
 use crate::ShownRun;
-use crate::composition::{Command, Composition, ControlKind, Deed, Try, TryKind, Wait};
+use crate::composition::{Command, Composition, ControlKind, Deed, Step, Try, TryKind, Wait};
 use faultline_scenario::Scenario;
 use faultline_scenario::notation::Notation;
 use faultline_scenario::words::{Words, span};
@@ -126,6 +126,11 @@ impl Guide {
         let is_as_recorded = outcome.as_ref().is_some_and(|outcome| outcome.is_as_recorded);
         let text = if is_as_recorded { script.result.clone() } else { NOT_AS_RECORDED };
         Some(Stop { at, message, text, choice: None, outcome })
+    }
+
+    /// What a step's button says, unless that depends on the message that it waits for.
+    pub fn name_of(&self, run: &ShownRun, step: &Step) -> Option<Text> {
+        Some(run.expand_mentions(&self.choice(run, &step.deed, None)?.name))
     }
 
     /// How the same try stands in the run beside it.

@@ -46,6 +46,17 @@ pub(super) fn preview(editing: &Editing, recorder: &Recorder) -> Html {
     }
 }
 
+/// Closing the editor would lose a recording, so Escape leads to the button that keeps it.
+pub(super) fn on_key(recorder: &Recorder) -> Callback<KeyboardEvent> {
+    let is_recording = recorder.is_some();
+    Callback::from(move |event: KeyboardEvent| {
+        if is_recording && event.key() == "Escape" && !event.default_prevented() {
+            event.prevent_default();
+            crate::ui::environment::focus(tries::STOP_ID);
+        }
+    })
+}
+
 pub(super) fn panel(editing: &Editing, recorder: &Recorder) -> Html {
     let run = &editing.app.state.player.run;
     if let Some(problem) = run.description_problem() {

@@ -7,6 +7,7 @@ use crate::ui::figure::switches::checkbox;
 use faultline_figure::composition::change::{Change, Sentence};
 use faultline_figure::composition::{Entry, Recording, Try, TryKind};
 use faultline_figure::edits::FigureEdit;
+use faultline_figure::live::Guide;
 use faultline_state::live::{Command, words};
 use faultline_state::{Action, ScenarioEdit};
 use faultline_text::{Text, say};
@@ -14,7 +15,7 @@ use yew::prelude::*;
 
 /// What fits in a phone's row of tabs.
 const TRIES_MAX: usize = 5;
-const STOP_ID: &str = "stop-recording";
+pub(super) const STOP_ID: &str = "stop-recording";
 
 pub(super) fn view(editing: &Editing, recorder: &Recorder) -> Html {
     let app = &editing.app;
@@ -59,10 +60,6 @@ pub(super) fn stop_buttons(editing: &Editing, recorder: &Recorder) -> Html {
         move |_: MouseEvent| {
             let Some(before) = (*recorder).clone() else { return };
             let player = &editing.app.dispatcher.state().player;
-            if keeps {
-                let recording = Recording::of(&player.run, before.clone(), player.position().instant);
-                editing.apply(&[FigureEdit::Compose(Change::AddTry(recording))]);
-            }
 
             // The figure keeps the settings that it had. The try has its own.
             editing.then(Action::Live(Command::StartBlank));
@@ -71,6 +68,12 @@ pub(super) fn stop_buttons(editing: &Editing, recorder: &Recorder) -> Html {
                 {
                     editing.then(Action::Change(ScenarioEdit::Set(key, value)));
                 }
+            }
+
+            // Last, so that Undo removes it.
+            if keeps {
+                let recording = Recording::of(&player.run, before, player.position().instant);
+                editing.apply(&[FigureEdit::Compose(Change::AddTry(recording))]);
             }
             recorder.set(None);
             gloo::timers::callback::Timeout::new(0, || environment::focus("record-try")).forget();
@@ -103,11 +106,14 @@ fn form(editing: &Editing, index: usize, script: &Try, entry: &Entry) -> Html {
             Sentence::Introduction,
         ));
     }
-    for (number, (step, entry)) in script.steps[repeated..].iter().zip(own).enumerate() {
-        let deed = entry.entries.iter().find(|it| !["wait", "say", "for"].contains(&it.key.as_str()));
-        let deed = deed.map(|it| format!("{} {}", it.key, it.word.as_deref().unwrap_or(""))).unwrap_or_default();
+    let run = &editing.app.state.player.run;
+    let guide = Guide::start(run, index);
+    for (number, step) in script.steps[repeated..].iter().enumerate() {
         let position = repeated + number + 1;
-        let name = say!("Before step {position} ({deed})", "第 {position} 步之前（{deed}）");
+        let name = match guide.as_ref().and_then(|guide| guide.name_of(run, step)) {
+            Some(deed) => say!("Before step {position} ({deed})", "第 {position} 步之前（{}）", deed.zh),
+            None => say!("Before step {position}", "第 {position} 步之前"),
+        };
         fields.push(text(&format!("step-{number}"), name, &step.instruction, Sentence::Instruction(number)));
     }
     fields.push(text("result", Text::new("Under its outcome", "结果下方的说明"), &script.result, Sentence::Result));

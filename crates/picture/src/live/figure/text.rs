@@ -9,7 +9,7 @@ use faultline_figure::composition::ControlKind;
 use faultline_figure::live::{Grade, Moment, Status};
 use faultline_sim::time::Instant;
 use faultline_sim::trace::EventIndex;
-use faultline_text::Text;
+use faultline_text::{Text, say};
 
 const MARGIN_PX: f64 = 14.0;
 const LINE_PX: f64 = 22.0;
@@ -38,8 +38,11 @@ impl Block {
         moment: &Moment,
         bottom: f64,
     ) -> Vec<(Block, Point)> {
+        // What else fails in a try is said with its outcome.
+        let about = figure.played.and_then(|played| played.guide.script().property);
         let (style, verdict) = match Status::of(side.run, &side.pace, event) {
             Status::Healthy => (CAPTION, Text::NONE),
+            Status::Violated(property) if about.is_some_and(|about| about != property.id) => (CAPTION, Text::NONE),
             status @ Status::Violated(_) => (VIOLATION, status.text()),
             status => (UNMET, status.text()),
         };
@@ -78,7 +81,10 @@ impl Block {
 
         let style = style_of(outcome.grade);
         let headline = if figure.twin.is_some() { "" } else { outcome.headline.in_language(figure.language) };
-        let caveat = outcome.caveat().unwrap_or(Text::NONE);
+        let caveat = match (outcome.caveat(), figure.twin.map(|twin| &twin.labels[0])) {
+            (Some(caveat), Some(label)) => say!("{label}. {caveat}", "{}。{}", label.zh, caveat.zh),
+            (caveat, _) => caveat.unwrap_or(Text::NONE),
+        };
         Block::of(
             &[(style, headline), (CAPTION, caveat.in_language(figure.language)), (CAPTION, sentence)],
             figure.width,
