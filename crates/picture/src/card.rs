@@ -1,7 +1,7 @@
 //! The shape around what a node holds, in Live and in a subject. It says the node's role.
 
-use crate::colour::filled;
-use crate::flow::Area;
+use crate::colour::{filled, stroked};
+use crate::flow::{Area, Point};
 use crate::flow::cards::Badge;
 use crate::path::Path;
 use crate::svg::{self, Style};
@@ -173,4 +173,47 @@ pub(crate) fn padlock(text: &mut String, (x, y): (f64, f64), [fill, stroke]: [&s
     shackle.to(x - 3.2, y).line(x - 3.2, y - 3.0).half_ellipse((3.2, 3.2), (x + 3.2, y - 3.0)).line(x + 3.2, y);
     svg::path(text, stroke, shackle);
     svg::rect(text, fill, Area { x: x - 5.5, y: y - 1.5, width: 11.0, height: 8.0 }, 1.5);
+}
+
+pub(crate) const CLIENT_RADIUS_PX: f64 = 21.0;
+
+/// How a client is drawn.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) enum Posture {
+    Awake,
+    /// It waits to be notified.
+    Asleep,
+    /// It takes no part for now.
+    Away,
+    /// It has crashed, or is paused.
+    Stopped,
+}
+
+/// A client's disc around the origin.
+pub(crate) fn client(text: &mut String, colour: Option<Colour>, posture: Posture) {
+    let disc = Area::around(Point::ORIGIN, (2.0 * CLIENT_RADIUS_PX, 2.0 * CLIENT_RADIUS_PX));
+    let (body, glyph) = match posture {
+        Posture::Awake => (filled("body client", colour), "laptop".to_owned()),
+        Posture::Away => ("body idle".to_owned(), "laptop fault".to_owned()),
+        Posture::Stopped => (stroked("body fault", colour), "laptop fault".to_owned()),
+        Posture::Asleep => {
+            svg::rect(text, &stroked("body idle", colour), disc, CLIENT_RADIUS_PX);
+            return svg::words(text, &filled("name middle", colour), 0.0, 4.5, "zz");
+        }
+    };
+    svg::rect(text, &body, disc, CLIENT_RADIUS_PX);
+
+    let mut laptop = Path::default();
+    laptop.outline(&[(-8.0, -7.5), (8.0, -7.5), (8.0, 3.5), (-8.0, 3.5)]).stroke((-11.5, 7.5), (11.5, 7.5));
+    svg::path(text, &glyph, laptop);
+}
+
+/// On the disc of a client that thinks it holds a lock, rightly or not.
+pub(crate) fn worn_padlock(text: &mut String, colour: Option<Colour>, is_held: bool) {
+    const RADIUS_PX: f64 = 11.0;
+    let colour = colour.filter(|_| is_held);
+    let centre = Point { x: -CLIENT_RADIUS_PX + 1.0, y: 0.6 * CLIENT_RADIUS_PX - 1.0 };
+    let class = if is_held { stroked("hollow", colour) } else { "hollow doubted".to_owned() };
+    svg::rect(text, &class, Area::around(centre, (2.0 * RADIUS_PX, 2.0 * RADIUS_PX)), RADIUS_PX);
+    padlock(text, centre.pair(), [&filled("mark", colour), &stroked("shackle", colour)]);
 }

@@ -26,6 +26,7 @@ mod chinese_words;
 mod colour;
 mod contents;
 pub mod flow;
+mod geometry;
 pub mod history;
 mod inline_style;
 pub mod interval;

@@ -18,6 +18,8 @@ pub struct Hashing {
     pub points: fn(&Values) -> Option<Points>,
     /// All keys with their ring positions.
     pub keys: fn(&Values) -> Keys,
+    /// The same for any texts.
+    pub named: fn(&Values, Vec<String>) -> Keys,
     /// Assigns each key an owner. The keys must come from [`Hashing::keys`] with the same algorithm.
     pub place: fn(&Values, &HashRing, &Keys) -> Placement,
 }
@@ -35,7 +37,11 @@ pub struct Points {
 /// Keys in a fixed order.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Keys {
+    /// What is hashed, and what a picture calls each.
     pub names: Vec<String>,
+    pub labels: Vec<String>,
+    /// Under hash mod N, each key's hash. Otherwise empty.
+    pub hashes: Vec<u64>,
     /// Each key's position on the 64-bit ring. Empty if the algorithm has no ring.
     pub positions: Vec<u64>,
 }
@@ -49,6 +55,8 @@ pub struct Placement {
     /// Each key's owner, if any node is available. `before` is the same before the last membership change.
     pub now: Vec<Option<u16>>,
     pub before: Option<Vec<Option<u16>>>,
+    /// The part of the whole hash space that the last change has moved, where the algorithm lets it be counted.
+    pub moved_millionths: Option<u32>,
     /// The lookup table, if the algorithm has one.
     pub table: Option<Lookup>,
 }

@@ -163,6 +163,11 @@ impl<R: Role> Turn<'_, R> {
         draw(self.now.seed, purpose, name)
     }
 
+    /// For a choice that is fixed under the usual seed. Any other uses [`Turn::draw`].
+    pub fn seed(&self) -> u64 {
+        self.now.seed
+    }
+
     /// Sends a datagram, which may be dropped, duplicated or reordered.
     pub fn send(&mut self, to: NodeId, message: R::Message) {
         self.effects.push(Effect::Send { to, payload: Arc::new(message), connected: false });

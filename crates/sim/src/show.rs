@@ -184,6 +184,8 @@ pub struct HashRing {
     pub owners: Vec<Owner>,
     /// Whether a node has joined or left.
     pub changed: bool,
+    /// The run's seed, on which the owners' addresses may depend.
+    pub seed: u64,
 }
 
 /// A node that can own keys.
@@ -239,12 +241,21 @@ pub struct Queue {
     pub grants: Vec<ServerGrant>,
     /// The latest writes that reached the resource, oldest first.
     pub writes: Vec<ResourceWrite>,
+    /// The latest release, if it has woken anybody, until another client asks for the lock.
+    pub release: Option<Release>,
+}
+
+/// The end of a hold, and the waiters that were notified of it.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Release {
+    pub node: NodeId,
+    pub woken: Vec<NodeId>,
 }
 
 impl Queue {
     /// A queue without stale holders, grants or writes.
     pub fn of(title: Text, lock: LockState, waiters: Vec<Waiter>) -> Queue {
-        Queue { title, lock, stale_holders: Vec::new(), waiters, grants: Vec::new(), writes: Vec::new() }
+        Queue { title, lock, stale_holders: Vec::new(), waiters, grants: Vec::new(), writes: Vec::new(), release: None }
     }
 }
 
@@ -270,6 +281,8 @@ pub struct Holder {
     pub lease: Option<Lease>,
     /// The number of renewals acknowledged to the holder.
     pub renewals: u32,
+    /// How many clients still wait although they had asked before it.
+    pub overtaken: u32,
     /// The name of its entry in the service's queue, if any.
     pub entry: Option<String>,
 }
@@ -277,7 +290,7 @@ pub struct Holder {
 impl Holder {
     /// A holder that knows it has the lock, without a lease or a fencing token.
     pub const fn of(node: NodeId, since: Instant) -> Holder {
-        Holder { node, since, believes: true, fencing_token: None, lease: None, renewals: 0, entry: None }
+        Holder { node, since, believes: true, fencing_token: None, lease: None, renewals: 0, overtaken: 0, entry: None }
     }
 }
 
@@ -306,6 +319,8 @@ pub struct Waiter {
     /// When it started waiting, or `None` if it has given up and only its queue entry remains.
     pub since: Option<Instant>,
     pub waits_on: WaitsOn,
+    /// How often it has asked in vain during this wait.
+    pub refusals: u32,
     /// The name of its entry in the service's queue, if any.
     pub entry: Option<String>,
 }

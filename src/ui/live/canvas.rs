@@ -55,6 +55,7 @@ pub(super) struct Shown<'a> {
     pub moment: &'a Moment,
     pub outcome: Option<&'a Outcome>,
     pub language: Language,
+    pub typed_key: Option<&'a str>,
     /// Whether its nodes and messages can be selected.
     pub has_buttons: bool,
 }
@@ -126,7 +127,8 @@ impl Canvas {
     }
 
     /// Prepares the frames after an event. The stage stays when the user adds a fault.
-    pub fn follow(&mut self, Shown { run, scene, moment, outcome, language, has_buttons }: Shown, is_playing: bool) {
+    pub fn follow(&mut self, shown: Shown, is_playing: bool) {
+        let Shown { run, scene, moment, outcome, language, typed_key, has_buttons } = shown;
         let was_shot_due = std::mem::take(&mut self.is_shot_due);
         let size = self.size;
 
@@ -147,7 +149,7 @@ impl Canvas {
             shot: None,
         });
 
-        let has_other_outcome = staged.stage.mark(outcome);
+        let has_other_outcome = staged.stage.mark(outcome) | typed_key.is_some_and(|key| staged.stage.look_up(key));
         let has_other_scene = staged.shot.as_ref().is_none_or(|(known, _)| known != scene);
         let is_continued = is_playing && staged.shot.is_some() && staged.run == *run && !has_other_outcome;
         if has_other_scene && is_continued && self.is_crowded() && !was_shot_due {

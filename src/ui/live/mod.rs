@@ -114,6 +114,8 @@ pub struct Live {
     /// Whether the last render had a try's sentence and buttons.
     is_guided: bool,
     is_pair: bool,
+    /// What the reader has made of the key's field.
+    typed_key: Option<String>,
     /// The pending frame, and the time of the previous one while the clock runs.
     frame: Option<AnimationFrame>,
     previous_ms: Option<f64>,
@@ -139,6 +141,7 @@ pub enum Message {
     /// Opens the menu of the tool with this index.
     OpenTool(usize),
     PickSide,
+    LookUp(String),
     Apply(Input),
     PlayOrPause,
     /// Starts the try with this index.
@@ -159,6 +162,7 @@ struct Parts<'a> {
     playback: &'a Playback,
     mode: &'a Mode,
     shows_events: bool,
+    typed_key: Option<&'a str>,
 }
 
 impl Parts<'_> {
@@ -222,6 +226,7 @@ impl Component for Live {
             shows_events: false,
             is_guided: false,
             is_pair: false,
+            typed_key: None,
             frame: None,
             previous_ms: None,
             root: NodeRef::default(),
@@ -262,6 +267,7 @@ impl Component for Live {
             }
             Message::Gesture(gesture) => return gesture::handle(self, context, &gesture),
             Message::OpenTool(index) => self.open(Menu::of_tool(&self.playback, index)),
+            Message::LookUp(key) => self.typed_key = Some(key),
             Message::PickSide => self.mode = Mode::Picking(Vec::new()),
             Message::Apply(input) => {
                 self.dismiss();
@@ -270,6 +276,7 @@ impl Component for Live {
             Message::PlayOrPause => app.dispatcher.emit(self.playback.play_or_pause(&app.state.player)),
             Message::StartTry(index) => {
                 self.dismiss();
+                self.typed_key = Some(String::new());
                 app.dispatcher.emit(self.playback.start_try(index));
             }
             Message::Proceed => app.dispatcher.emit(self.playback.proceed()),
@@ -297,6 +304,7 @@ impl Component for Live {
             playback: &self.playback,
             mode: &self.mode,
             shows_events: self.shows_events,
+            typed_key: self.typed_key.as_deref(),
         };
         let on_pointer = link.callback(|event| Message::Gesture(Gesture::Pointer(event)));
         let can_dismiss = !matches!(self.mode, Mode::Watching);
@@ -401,6 +409,7 @@ impl Live {
             moment: self.playback.moment(),
             outcome: self.playback.outcome(),
             language: app.language(),
+            typed_key: self.typed_key.as_deref(),
             has_buttons: props.takes_taps() || matches!(look, Look::Preview(_)),
         };
         self.canvas.follow(own, is_playing);

@@ -65,6 +65,7 @@ fn sandbox_link(app: &AppContext) -> Option<Html> {
 
 fn tool(parts: &Parts, index: usize, tool: &Tool) -> Html {
     let message = match tool {
+        Tool::Key(name, first) => return key_field(parts, index, name, first),
         Tool::Slider(..) => return slider(parts, index, tool),
         Tool::Button(choice) => choice.input.clone().map(Message::Apply),
         _ if tool.is_enabled() => Some(Message::OpenTool(index)),
@@ -87,6 +88,18 @@ fn button(parts: &Parts, id: String, (name, message): (Text, Option<Message>), t
             <span>{ parts.app.text(&name) }</span>
             if let Some(value) = value { <b>{ value }</b> }
         </button>
+    }
+}
+
+fn key_field(parts: &Parts, index: usize, name: &Text, first: &str) -> Html {
+    let oninput = parts.link.callback(|event: InputEvent| Message::LookUp(event.target_unchecked_into::<HtmlInputElement>().value()));
+    html! {
+        <label class="key">
+            <span>{ parts.app.text(name) }</span>
+            <input class="field" id={tool_id(index)} maxlength="64" autocomplete="off" autocapitalize="off" spellcheck="false"
+                placeholder={parts.app.text(&Text::new("type one", "输入试试"))} value={parts.typed_key.unwrap_or(first).to_owned()}
+                {oninput} onkeydown={|event: KeyboardEvent| event.stop_propagation()} />
+        </label>
     }
 }
 

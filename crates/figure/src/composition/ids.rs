@@ -8,6 +8,7 @@ pub(super) fn id_of(kind: &ControlKind, earlier: &[Control]) -> String {
     let command = match kind {
         ControlKind::Setting(key, _) => return (*key).to_owned(),
         ControlKind::Button(buttons) | ControlKind::Menu(buttons) => buttons.first().map(|first| &first.command),
+        ControlKind::Key(_) => return "key".to_owned(),
         _ => None,
     };
     match command {

@@ -84,6 +84,8 @@ pub enum ControlKind {
     /// A parameter's key, and the values on offer. Some have a name of their own.
     Setting(&'static str, Vec<(Option<Text>, Value)>),
     Seed,
+    /// A field for a key to look up on a hash ring, and what it begins with.
+    Key(String),
     /// Restarts or resumes a node, or else heals a partition.
     Recover,
     Reset,
@@ -99,6 +101,8 @@ pub enum ControlKind {
 pub struct Button {
     pub name: Text,
     pub(crate) command: Command,
+    /// The parameter that it raises by one if its operation needs another node.
+    pub(crate) adds: Option<&'static str>,
 }
 
 #[derive(Clone, PartialEq)]

@@ -39,6 +39,8 @@ pub(super) fn offered_beside(own: &[Control], scenario: &Scenario) -> Vec<Contro
 
     let mut further: Vec<Control> = operations.filter_map(|it| operation(it, &topology)).collect();
     further.extend(protocol.parameters().iter().map(setting));
+    let key = Control { id: "key".to_owned(), name: Text::new("Key", "key"), kind: ControlKind::Key(String::new()) };
+    further.extend(protocol.hashing().map(|_| key));
     further.extend(general().filter(|control| is_sandbox || control.kind != ControlKind::Tries));
     further.extend(topology.nodes.iter().flat_map(|node| faults_at(node.name)));
 
@@ -80,7 +82,7 @@ fn operation(declared: &CustomFault, topology: &Topology) -> Option<Control> {
     for node in (0..topology.nodes.len() as u8).map(NodeId).filter(|node| (declared.applies)(*node, topology)) {
         let id = topology.name(node);
         let command = Command::Do(vec![format!("{id}:{}{arguments}", declared.key)]);
-        buttons.push(Button { name: say!("{{@{id}}}", "{{@{id}}}"), command });
+        buttons.push(Button { name: say!("{{@{id}}}", "{{@{id}}}"), command, adds: None });
     }
 
     let name = declared.name.clone();
@@ -100,7 +102,7 @@ fn faults_at(id: &str) -> [Control; 3] {
         (say!("Isolate {{@{id}}}", "隔离{{@{id}}}"), Command::Isolate(target())),
     ]
     .map(|(name, command)| {
-        let kind = ControlKind::Button(vec![Button { name: name.clone(), command }]);
+        let kind = ControlKind::Button(vec![Button { name: name.clone(), command, adds: None }]);
         Control { id: id_of(&kind, &[]), name, kind }
     })
 }

@@ -7,7 +7,7 @@ use super::{
     Traffic, Try, TryKind, Wait, Zone,
 };
 use faultline_link::parsing::{is_near, nearest};
-use faultline_protocol::{Parameter, Value};
+use faultline_protocol::{Parameter, ParameterKind, Value};
 use faultline_scenario::Scenario;
 use faultline_scenario::notation::is_fault_key;
 use faultline_sim::show::ConditionKind;
@@ -84,6 +84,11 @@ impl<'a> Reader<'a> {
         for control in &all.controls {
             if let ControlKind::Setting(key, offered) = &control.kind {
                 choices.extend(offered.iter().map(|(_, value)| vec![(*key, *value)]));
+            }
+        }
+        for parameter in protocol.parameters().iter().filter(|it| all.buttons().any(|button| button.adds == Some(it.key))) {
+            if let ParameterKind::Number { maximum, .. } = parameter.kind {
+                choices.push(vec![(parameter.key, Value::Number(maximum))]);
             }
         }
 
@@ -186,6 +191,12 @@ impl<'a> Reader<'a> {
             entry.with_keys(&["name", "menu"])?;
             return Ok((name, ControlKind::Menu(items.each(|item| self.button(item))?)));
         }
+        if let Some(key) = entry.get("key") {
+            entry.with_keys(&["name", "key"])?;
+            let has_no_ring = (key, Text::new("this run has no hash ring", "这次运行没有哈希环"));
+            self.scenario.protocol.hashing().ok_or(has_no_ring)?;
+            return Ok((name, ControlKind::Key(key.str()?.to_owned())));
+        }
         let Some(key) = entry.get("set") else { return Ok((name, ControlKind::Button(vec![self.button(entry)?]))) };
 
         let parameter = self.parameter(key, key.str()?)?;
@@ -198,7 +209,7 @@ impl<'a> Reader<'a> {
 
     fn button(&mut self, entry: &'a Entry) -> Read<'a, Button> {
         const VERBS: [&str; 4] = ["do", "crash", "pause", "isolate"];
-        entry.with_keys(&["name", "do", "crash", "pause", "isolate"])?;
+        entry.with_keys(&["name", "do", "adds", "crash", "pause", "isolate"])?;
 
         let Some(verb) = entry.at_most_one(&VERBS)? else { return Err((entry, expected_one(&VERBS))) };
         let command = match verb.key.as_str() {
@@ -207,7 +218,8 @@ impl<'a> Reader<'a> {
             "pause" => Command::Pause(self.target(verb)?),
             _ => Command::Isolate(self.target(verb)?),
         };
-        Ok(Button { name: entry.needed("name")?.text()?, command })
+        let adds = entry.get("adds").map(|key| self.parameter(key, key.str()?)).transpose()?;
+        Ok(Button { name: entry.needed("name")?.text()?, command, adds: adds.map(|parameter| parameter.key) })
     }
 
     fn target(&mut self, entry: &'a Entry) -> Read<'a, Target> {

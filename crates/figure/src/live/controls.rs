@@ -5,13 +5,15 @@ use super::input::{Input, NOW};
 use super::pace::idle_at;
 use crate::ShownRun;
 use crate::composition::{Button, Command, Control, ControlKind, Target};
-use faultline_protocol::{CustomFault, ParameterKind, Value};
+use faultline_protocol::{CustomFault, ParameterKind, Protocol, Value};
+use faultline_scenario::Scenario;
 use faultline_scenario::notation::Notation;
 use faultline_scenario::words::span;
 use faultline_sim::driver::Driver;
 use faultline_sim::fault::{Fault, InjectionPoint};
 use faultline_sim::recorder::Silent;
 use faultline_sim::time::{Instant, Span};
+use faultline_sim::topology::Topology;
 use faultline_sim::trace::{EventIndex, MessageIndex, NodeId, Stretch, StretchKind};
 use faultline_text::{Text, say};
 
@@ -37,14 +39,15 @@ pub enum Tool {
     Select(Text, Vec<Choice>),
     /// The same for a number.
     Slider(Text, Vec<Choice>),
+    /// A field for a key, with its first text. It changes only the picture.
+    Key(Text, String),
 }
 
 impl Tool {
     pub fn name(&self) -> &Text {
         match self {
-            Tool::Button(Choice { name, .. }) | Tool::Menu(name, _) | Tool::Select(name, _) | Tool::Slider(name, _) => {
-                name
-            }
+            Tool::Button(Choice { name, .. }) | Tool::Key(name, _) => name,
+            Tool::Menu(name, _) | Tool::Select(name, _) | Tool::Slider(name, _) => name,
         }
     }
 
@@ -61,6 +64,7 @@ impl Tool {
     pub fn choices(&self) -> &[Choice] {
         match self {
             Tool::Button(choice) => std::slice::from_ref(choice),
+            Tool::Key(..) => &[],
             Tool::Menu(_, choices) | Tool::Select(_, choices) | Tool::Slider(_, choices) => choices,
         }
     }
@@ -80,8 +84,11 @@ fn inject(name: Text, fault: Fault) -> Choice {
 
 /// An operation as a description names it: `c1:write.2`.
 pub(super) fn operation(run: &ShownRun, text: &str) -> Option<Fault> {
-    let notation = Notation::new(run.scenario.protocol, &run.topology);
-    notation.fault(&format!("do={}", text.replacen(':', "@0us:", 1))).ok()
+    operation_in(run.scenario.protocol, &run.topology, text)
+}
+
+pub(super) fn operation_in(protocol: &'static dyn Protocol, topology: &Topology, text: &str) -> Option<Fault> {
+    Notation::new(protocol, topology).fault(&format!("do={}", text.replacen(':', "@0us:", 1))).ok()
 }
 
 impl Controls<'_> {
@@ -206,7 +213,7 @@ impl Controls<'_> {
         let name = self.run.expand_mentions(&control.name);
         let choice = |button: &Button| Choice {
             name: self.run.expand_mentions(&button.name),
-            input: self.command(&button.command),
+            input: self.command(button),
         };
         match &control.kind {
             ControlKind::Button(alternatives) => {
@@ -216,6 +223,7 @@ impl Controls<'_> {
             ControlKind::Menu(items) => Some(Tool::Menu(name, items.iter().map(choice).collect())),
             ControlKind::Setting(key, values) => self.setting(name, key, values.clone()),
             ControlKind::Seed => Some(Tool::Button(Choice { name, input: Some(Input::Reseed) })),
+            ControlKind::Key(key) => Some(Tool::Key(name, key.clone())),
             ControlKind::Recover => {
                 let input = self.recovery().or_else(|| self.heal()).and_then(|choice| choice.input);
                 Some(Tool::Button(Choice { name, input }))
@@ -249,10 +257,13 @@ impl Controls<'_> {
         Some(tool(name, choices.collect()))
     }
 
-    fn command(&self, command: &Command) -> Option<Input> {
-        let fault = match command {
+    fn command(&self, button: &Button) -> Option<Input> {
+        let fault = match &button.command {
             Command::Do(operations) => {
-                operations.iter().filter_map(|text| operation(self.run, text)).find(|fault| self.accepts(fault))?
+                return operations.iter().find_map(|text| match operation(self.run, text) {
+                    Some(fault) => self.accepts(&fault).then_some(Input::Inject(fault)),
+                    None => self.addition(button.adds?, text),
+                });
             }
             Command::Crash(target) => Fault::Crash { node: self.node_of(target)?, injection_point: NOW },
             Command::Pause(target) => {
@@ -261,6 +272,19 @@ impl Controls<'_> {
             Command::Isolate(target) => return Input::partition(self.run, &[self.node_of(target)?]),
         };
         Some(Input::Inject(fault))
+    }
+
+    /// `None` unless one more of a sandbox's parameter gives it the node of this operation.
+    fn addition(&self, key: &'static str, operation: &str) -> Option<Input> {
+        let Scenario { protocol, values, .. } = &self.run.scenario;
+        let parameter = protocol.parameters().iter().find(|it| it.key == key).filter(|_| values.is_sandbox())?;
+        let Value::Number(count) = values.get(key)? else { return None };
+        let more = parameter.parse(&(count + 1).to_string()).ok()?;
+
+        let mut values = values.clone();
+        values.set(key, more);
+        let is_possible = protocol.conflict(&values).is_none() && operation_in(*protocol, &protocol.topology(&values), operation).is_some();
+        is_possible.then(|| Input::Add(key, more, operation.to_owned()))
     }
 
     fn operation(&self, node: NodeId, declared: &'static CustomFault) -> Option<Input> {

@@ -1,6 +1,7 @@
 //! What the user does to a playing run, as an edit of its scenario.
 
 use super::active_faults;
+use super::controls::operation_in;
 use crate::ShownRun;
 use faultline_protocol::Value;
 use faultline_scenario::Scenario;
@@ -13,6 +14,8 @@ use faultline_sim::trace::{EventIndex, NodeId};
 pub enum Input {
     /// Injects a fault or an operation at the playhead, whatever time it has.
     Inject(Fault),
+    /// Sets a parameter that adds a node, and then injects this operation, which is written as in a description.
+    Add(&'static str, Value, String),
     /// Ends a node's pause.
     Resume(NodeId),
     /// Ends every partition.
@@ -73,6 +76,11 @@ impl Input {
         match self {
             Input::Inject(fault) => {
                 scenario.faults.push(fault.at_point(InjectionPoint::At(at)).unwrap_or_else(|| fault.clone()));
+            }
+            Input::Add(key, value, operation) => {
+                scenario.set(key, *value);
+                let fault = operation_in(scenario.protocol, &scenario.protocol.topology(&scenario.values), operation);
+                scenario.faults.extend(fault.and_then(|fault| fault.at_point(InjectionPoint::At(at))));
             }
             Input::Set(key, value) => scenario.set(key, *value),
             Input::Reseed => scenario.seed = scenario.seed.wrapping_add(1),

@@ -1,8 +1,7 @@
 //! Under load: the measure that the lesson is about, as its current value and as a line up to the playhead.
 
-use super::geometry::ORIGIN;
 use super::{Key, Source, Sprite};
-use crate::flow::Area;
+use crate::flow::{Area, Point};
 use crate::path::Path;
 use crate::svg::{self, Style};
 use crate::text_metrics::BOLD;
@@ -37,7 +36,7 @@ pub(super) fn draw(source: &Source, load: &Load, area: Area) -> Sprite {
     let plot = Plot::of(run, load, scene.at, plot);
     plot.draw(&mut text, is_over);
     plot.name_limit(&mut text, language);
-    Sprite { description: Some(format!("{name} {number}").into()), ..Sprite::new(Key::Subject, ORIGIN, &text) }
+    Sprite { description: Some(format!("{name} {number}").into()), ..Sprite::new(Key::Subject, Point::ORIGIN, &text) }
 }
 
 struct Plot<'a> {

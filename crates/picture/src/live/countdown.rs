@@ -1,6 +1,5 @@
 //! Time that runs down: a lease as a bar, and a pause or an awaited timer as an arc. Their words do not change meanwhile.
 
-use super::geometry::ORIGIN;
 use super::layout::Shape;
 use super::{Key, Source, Sprite, node};
 use crate::colour::filled;
@@ -10,7 +9,7 @@ use crate::path::written;
 use crate::svg::{self, Style};
 use faultline_protocol::card::FieldValue;
 use faultline_sim::recorder::Status;
-use faultline_sim::show::StatusKind;
+use faultline_sim::show::{self, StatusKind};
 use faultline_sim::time::{Instant, Span};
 use faultline_sim::trace::NodeId;
 use faultline_text::Text;
@@ -115,6 +114,12 @@ impl Lease {
         Some(Lease { node, centre: slot.centre, track, class: filled("mark", colour), interval, still })
     }
 
+    /// In the holder's tile of a queue, without words.
+    pub fn in_tile((node, centre, track, lease): (NodeId, Point, Area, show::Lease)) -> Lease {
+        let interval = Interval { ends: lease.ends, length: lease.length };
+        Lease { node, centre, track, class: "remaining".to_owned(), interval, still: Default::default() }
+    }
+
     fn sprite(&self, now_micros: f64) -> Sprite {
         let share = self.interval.share(now_micros);
         let mut text = self.still[usize::from(share == 0.0)].clone();
@@ -131,6 +136,6 @@ impl Lease {
 pub(super) fn draw(sprites: &mut Vec<Sprite>, dials: &[Dial], leases: &[Lease], now_micros: f64) {
     let arcs: String = dials.iter().map(|dial| dial.arc(now_micros).path()).collect();
 
-    sprites.push(Sprite::new(Key::Arcs, ORIGIN, &arcs));
+    sprites.push(Sprite::new(Key::Arcs, Point::ORIGIN, &arcs));
     sprites.extend(leases.iter().map(|lease| lease.sprite(now_micros)));
 }

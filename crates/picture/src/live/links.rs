@@ -1,7 +1,6 @@
 //! The links between nodes, and what a partition does to them. If the nodes have moved to its sides, there is a wall between
 //! those. Otherwise each link that it cuts is crossed out.
 
-use super::geometry::ORIGIN;
 use super::route::{Route, samples};
 use super::{Key, Source, Sprite};
 use crate::colour::stroked;
@@ -44,7 +43,7 @@ pub(super) fn draw(source: &Source, links: &[Link]) -> [Sprite; 2] {
         walls.join(&crosses);
         svg::path(&mut above, if is_one_way { "barrier one-way" } else { "barrier" }, walls);
     }
-    [Sprite::new(Key::Routes, ORIGIN, &below), Sprite::new(Key::Walls, ORIGIN, &above)]
+    [Sprite::new(Key::Routes, Point::ORIGIN, &below), Sprite::new(Key::Walls, Point::ORIGIN, &above)]
 }
 
 /// Each link with a message on it, in that message's colour.
@@ -67,7 +66,7 @@ pub(super) fn highlights(source: &Source) -> Vec<Sprite> {
         source.routes.between(one, other).draw(&mut path);
         let mut text = String::new();
         svg::path(&mut text, &stroked("stem link", colour), path);
-        sprites.push(Sprite::new(Key::Link(link), ORIGIN, &text));
+        sprites.push(Sprite::new(Key::Link(link), Point::ORIGIN, &text));
     }
     sprites
 }

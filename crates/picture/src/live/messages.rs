@@ -1,7 +1,6 @@
 //! Messages in flight: labels that travel along their routes, in their owners' colours. One that finds no free room shrinks
 //! to a dot. Under load all are dots, coloured by age, and a dropped request falls off its route.
 
-use super::geometry::ORIGIN;
 use super::markup::Markup;
 use super::route::Route;
 use super::{Key, Source, Sprite, links, queue};
@@ -184,7 +183,7 @@ impl Packet {
         let is_response = message.payload.tone() != Tone::Request;
         let look = Look::new(None, &queue::dot(class, if is_response { RESPONSE_PX } else { queue::DOT_PX }));
         let packet = Packet::travelling(source, flight, look, None);
-        let offset = if is_response { packet.route.direction().normal() * RESPONSE_OFFSET_PX } else { ORIGIN };
+        let offset = if is_response { packet.route.direction().normal() * RESPONSE_OFFSET_PX } else { Point::ORIGIN };
         Packet { motion: Motion::Along(offset), ..packet }
     }
 
@@ -219,7 +218,7 @@ impl Packet {
             trip: (micros(message.due) - micros(flight.sent)).max(1.0),
             stops_at,
             arrives: if flight.loss.is_none() { flight.ends.map(micros) } else { None },
-            motion: Motion::Along(ORIGIN),
+            motion: Motion::Along(Point::ORIGIN),
             look,
             lost: lost_at.map(|share| (share, Look::of(words, "dropped", None, None))),
             description: say!("{from} → {to}: {label}", "{from:#} → {to:#}：{}", label.zh).in_language(language).into(),
@@ -310,7 +309,7 @@ fn plate(class: &str, colour: Option<Colour>, width: f64, sign_x: f64, direction
 
     let mut text = String::new();
     let shape = if is_outlined { stroked(&class, colour) } else { filled(&class, colour) };
-    svg::rect(&mut text, &shape, Area::around(ORIGIN, (width, height)), height / 2.0);
+    svg::rect(&mut text, &shape, Area::around(Point::ORIGIN, (width, height)), height / 2.0);
     let ink = stroked(&class, if is_outlined { colour } else { None });
     svg::path(&mut text, &ink, sign(Point { x: sign_x, y: 0.0 }, direction));
     text

@@ -8,7 +8,7 @@
 mod chart;
 mod countdown;
 pub mod figure;
-mod geometry;
+mod line;
 mod grid;
 mod layout;
 mod links;
@@ -33,11 +33,12 @@ use crate::path::written;
 use crate::svg;
 use countdown::{Dial, Lease};
 use faultline_figure::ShownRun;
-use faultline_figure::live::{Grade, Moment, Outcome};
+use faultline_figure::live::{Flight, Grade, Moment, Outcome};
 use faultline_figure::load::Load;
 use faultline_figure::ownership::{Colour, Ownership};
 use faultline_scenario::run::{Digest, Scene};
 use faultline_sim::driver::Limits;
+use faultline_sim::recorder::Status;
 use faultline_sim::trace::{MessageIndex, NodeId};
 use faultline_text::Language;
 use layout::{Layout, Shape};
@@ -47,7 +48,7 @@ use messages::Packet;
 use owners::Origins;
 use route::{Route, Routes};
 use std::rc::Rc;
-use subject::Subject;
+use subject::{Part, Subject};
 use system::System;
 
 /// A picture that is larger than this is magnified, up to [`ZOOM_MAX`].
@@ -196,6 +197,8 @@ struct Source<'a> {
     scene: &'a Scene,
     first_scene: &'a Scene,
     moment: &'a Moment,
+    /// Also those that the moment hides.
+    flights: &'a [Flight],
     ownership: &'a Ownership,
     load: Option<&'a Load>,
     outcome: Option<(NodeId, Grade)>,
@@ -222,8 +225,10 @@ impl Stage {
     pub fn height(run: &ShownRun, width: f64, language: Language) -> f64 {
         let [lower @ .., tallest] = HEIGHTS_PX;
         let tall = Stage::of(run, (width, tallest), language);
-        if matches!(tall.subject, Subject::Ring(_)) {
-            return ring::height(width);
+        match &tall.subject {
+            Subject::Ring(_) => return ring::height(run, &tall.first_scene, width, &tall.hidden),
+            Subject::Queue(stage) => return (stage.wanted_height(tall.size.1) * tall.zoom).round(),
+            _ => {}
         }
 
         let below = tall.size.1 - tall.field.height;
@@ -250,15 +255,13 @@ impl Stage {
         let mut zoom = (width / NATURAL_PX.0).min(height / NATURAL_PX.1).clamp(1.0, ZOOM_MAX);
         let (size, subject, field, layout) = loop {
             let size = (width / zoom, height / zoom);
-            let (subject, field) = Subject::of(run, &first_scene, size, reading.load.is_some(), &hidden);
-            let layout = match &subject {
-                Subject::Ring(ring) => ring.layout(),
-                _ => system.arrange(&[], room_for_nodes(run, field)),
+            let (mut subject, field) = Subject::of(run, (&system, &first_scene), size, &hidden);
+            let layout = match subject.follow(run, &first_scene) {
+                Some(layout) => subject.fits(run, &first_scene).then_some(layout),
+                // Magnifying the picture must not cost it any contents.
+                None => system.arrange(&[], room_for_nodes(run, field)).filter(|it| zoom <= 1.0 || it.detail <= 1),
             };
-
-            // Magnifying the picture must not cost it any contents.
-            let is_whole = zoom <= 1.0 || matches!(subject, Subject::Ring(_));
-            if let Some(layout) = layout.filter(|layout| is_whole || layout.detail <= 1) {
+            if let Some(layout) = layout {
                 break (size, subject, field, layout);
             }
             zoom = if zoom > 1.0 { (zoom * ZOOM_STEP).max(1.0) } else { zoom * ZOOM_STEP };
@@ -290,6 +293,11 @@ impl Stage {
         std::mem::replace(&mut self.outcome, marked) != marked
     }
 
+    /// Shows where a key that the reader has typed belongs. Returns whether that changes the next shots.
+    pub fn look_up(&mut self, key: &str) -> bool {
+        if let Subject::Ring(ring) = &mut self.subject { ring.look_up(key) } else { false }
+    }
+
     /// The length of its unit in pixels.
     pub fn zoom(&self) -> f64 {
         self.zoom
@@ -305,10 +313,16 @@ impl Stage {
             let size = (self.size.0 * self.zoom, self.size.1 * self.zoom);
             *self = Stage { outcome: self.outcome, ..Stage::without(Some(hidden), run, size, self.language) };
         }
-        let visible = (!self.hidden.is_empty()).then(|| moment.without(run, &self.hidden));
-        let moment = visible.as_ref().unwrap_or(moment);
+        let placed = self.subject.follow(run, scene);
+        let is_own_stage = placed.is_some();
+        if let Some(layout) = placed.filter(|layout| layout.slots != self.layout.slots) {
+            self.routes = Routes::new(&layout, self.field);
+            self.layout = layout;
+        }
 
-        let has_ring = matches!(self.subject, Subject::Ring(_));
+        let all_flights = &moment.flights;
+        let visible = (is_own_stage || !self.hidden.is_empty()).then(|| self.visible(run, moment));
+        let moment = visible.as_ref().unwrap_or(moment);
         let flights = moment.flights.iter().map(|flight| run.trace.message(flight.message).name);
         let busy: Vec<Link> = flights.map(|name| links::between(name.from, name.to)).collect();
         // A cut between two nodes is drawn on their link, so that must exist even if no message has used it.
@@ -317,7 +331,7 @@ impl Stage {
             _ => None,
         });
         self.system.add_links(busy.iter().copied().chain(cut));
-        if !has_ring {
+        if !is_own_stage {
             self.rearrange(run, scene, moment);
         }
 
@@ -334,6 +348,7 @@ impl Stage {
             scene,
             first_scene,
             moment,
+            flights: all_flights,
             ownership,
             load,
             outcome,
@@ -344,10 +359,10 @@ impl Stage {
             routes,
         };
 
-        // Links at rest would cross a ring.
-        let is_owner = |node: &NodeId| layout.slots[node.index()].shape == Shape::Owner;
+        // Links at rest would cross a ring, or the clients of a queue.
+        let is_band = |node: &NodeId| matches!(layout.slots[node.index()].shape, Shape::Band { .. });
         let mut shown = system.links.clone();
-        shown.retain(|link| !link.iter().any(is_owner) || busy.contains(link) || !moment.partitions.is_empty());
+        shown.retain(|link| !is_own_stage || link.iter().any(is_band) || busy.contains(link) || !moment.partitions.is_empty());
         shown.retain(|link| link.iter().all(|end| layout.slots[end.index()].is_placed()));
 
         let mut ground = self.subject.draw(&source);
@@ -360,22 +375,38 @@ impl Stage {
         let mut before = std::mem::take(&mut self.nodes).into_iter();
         let mut queues = Vec::new();
         for id in (0..layout.slots.len() as u8).map(NodeId).filter(|id| layout.slots[id.index()].is_placed()) {
-            let mut contents = system.contents(scene, id, Detail::ALL[layout.detail]);
+            let part = self.subject.part_of(id);
+            let is_queued = matches!(part, Some(Part::Queued(_)));
+            let mut contents = system.contents(scene, id, Detail::ALL[if is_queued { Detail::ALL.len() - 1 } else { layout.detail }]);
             if matches!(layout.slots[id.index()].shape, Shape::Card(_)) {
                 self.origins.colour(&source, id, &mut contents);
             }
 
-            let node = node::draw(&source, id, &contents, self.subject.share_of(id), before.next());
+            let node = node::draw(&source, id, &contents, part, before.next());
             shot.nodes.push(node.sprite.clone());
             shot.obstacles.extend(&node.obstacles);
-            shot.dials.extend(Dial::of(&source, id));
+            shot.dials.extend(Dial::of(&source, id).filter(|_| !is_queued || scene.nodes[id.index()].status == Status::Paused));
             shot.leases.extend(Lease::of(&source, id, &contents));
             queues.extend(queue::draw(&source, id, &contents));
             self.nodes.push(node);
         }
         shot.nodes.extend(queues);
+        if let Subject::Queue(stage) = &self.subject {
+            shot.leases.extend(stage.lease().map(Lease::in_tile));
+        }
         shot.packets = messages::packets(&source, &mut self.labelled, &shot.obstacles);
         shot
+    }
+
+    /// Without the messages of nodes that have no place. A queue also does without heartbeats, which would hide who is woken.
+    fn visible(&self, run: &ShownRun, moment: &Moment) -> Moment {
+        let slots = self.layout.slots.iter().zip((0..=u8::MAX).map(NodeId));
+        let unplaced: Vec<NodeId> = slots.filter(|(slot, _)| !slot.is_placed()).map(|(_, node)| node).collect();
+        let mut visible = moment.without(run, &unplaced);
+        if matches!(self.subject, Subject::Queue(_)) {
+            visible.flights.retain(|flight| !flight.label.is_routine);
+        }
+        visible
     }
 
     /// Moves the nodes to the sides of a partition or back, and makes room for contents that are new. They stay where they
@@ -438,8 +469,8 @@ fn hidden_in(run: &ShownRun, scene: &Scene, focus: Option<NodeId>) -> Vec<NodeId
     if run.composition().hidden.is_empty() {
         return Vec::new();
     }
-    let mut hidden = run.hidden_at(scene.event);
-    hidden.retain(|node| Some(*node) != focus && ring::members(scene).all(|member| member != *node));
+    let mut hidden = ring::hidden(run, scene).unwrap_or_else(|| run.hidden_at(scene.event));
+    hidden.retain(|node| Some(*node) != focus);
     hidden
 }
 

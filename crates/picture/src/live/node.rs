@@ -1,17 +1,16 @@
-//! A node with its state: a shape with its contents, a client's disc, or a disc among its peers or beside the hash ring.
+//! A node with its state: a shape with its contents, a client's disc, a disc among its peers or on the hash ring, or a queue's band.
 //! Its origin is its centre.
 
-use super::geometry::ORIGIN;
-use super::layout::{self, CLIENT_NAME_PX, CLIENT_RADIUS_PX, OWNER_RADIUS_PX, PEER_RADIUS_PX, Shape, Slot};
-use super::ring::Share;
+use super::layout::{self, CLIENT_NAME_PX, PEER_RADIUS_PX, Shape, Slot};
 use super::status::Status;
+use super::subject::Part;
 use super::{Key, Source, Sprite};
-use crate::card::{self, PILL_PX};
-use crate::colour::{filled, stroked};
+use crate::card::{self, CLIENT_RADIUS_PX, PILL_PX, Posture};
 use crate::contents::{Alignment, Contents, Detail, Painter, ROW_PX};
 use crate::flow::cards::{Badge, Fields, value_text};
 use crate::flow::{Area, Point};
-use crate::path::Path;
+use crate::panel::canvas::Canvas;
+use crate::panel::ring::{DISC_PX, Server};
 use crate::svg::{self, Style};
 use crate::text_metrics::abbreviated;
 use faultline_figure::ownership::Colour;
@@ -21,7 +20,6 @@ use faultline_sim::trace::NodeId;
 use faultline_text::Text;
 
 const SMALL: Style = Style { class: "key small middle", size: 12.0 };
-const PADLOCK_RADIUS_PX: f64 = 11.0;
 
 /// A node as it was last drawn.
 pub(super) struct Drawn {
@@ -39,6 +37,7 @@ struct Inputs {
     status: Status,
     colour: Option<Colour>,
     contents: Contents,
+    posture: Posture,
 }
 
 /// A node that has not changed is not drawn again.
@@ -46,7 +45,7 @@ pub(super) fn draw(
     source: &Source,
     node: NodeId,
     contents: &Contents,
-    share: Option<Share>,
+    part: Option<Part>,
     before: Option<Drawn>,
 ) -> Drawn {
     let slot = source.layout.slots[node.index()];
@@ -55,7 +54,8 @@ pub(super) fn draw(
     let inputs = matches!(slot.shape, Shape::Card(_) | Shape::Client { .. }).then(|| Inputs {
         slot,
         name: name.clone(),
-        status: Status::of(source, node),
+        status: Status::of(source, node).with(part.as_ref()),
+        posture: if let Some(Part::Queued(posture)) = part { posture } else { Posture::Awake },
         colour,
         contents: contents.clone(),
     });
@@ -73,8 +73,11 @@ pub(super) fn draw(
     match (slot.shape, &inputs) {
         (Shape::Card(shape), Some(inputs)) => painter.card(shape, inputs, before),
         (_, Some(inputs)) => painter.client(inputs, before),
-        (Shape::Owner, _) => painter.owner(share),
-        _ => painter.peer(),
+        (Shape::Band { .. }, _) => painter.band(slot.shape.body()),
+        _ => match part {
+            Some(Part::Server(server)) => painter.owner(server),
+            _ => painter.peer(),
+        },
     }
 
     let description = Some(painter.description(node).into());
@@ -93,9 +96,10 @@ pub(super) fn draw(
 pub(super) fn dial(shape: Shape) -> (Point, f64) {
     match shape {
         Shape::Card(card) => (Point { x: card.frame().x - 1.0, y: card.frame().y - 1.0 }, 5.0),
-        Shape::Client { .. } => (ORIGIN, CLIENT_RADIUS_PX + 3.5),
-        Shape::Peer => (ORIGIN, PEER_RADIUS_PX),
-        Shape::Owner => (ORIGIN, OWNER_RADIUS_PX + 3.0),
+        Shape::Client { .. } => (Point::ORIGIN, CLIENT_RADIUS_PX + 3.5),
+        Shape::Peer => (Point::ORIGIN, PEER_RADIUS_PX),
+        Shape::Owner => (Point::ORIGIN, DISC_PX + 3.0),
+        Shape::Band { size: (width, height) } => (Point { x: -width / 2.0, y: -height / 2.0 }, 5.0),
     }
 }
 
@@ -148,35 +152,19 @@ impl NodePainter<'_> {
     }
 
     fn client(&mut self, inputs: &Inputs, before: Option<&Contents>) {
-        let Inputs { status, colour, .. } = inputs;
-        let is_stopped = status.state == "fault";
-        self.disc(
-            &if is_stopped { stroked("body fault", *colour) } else { filled("body client", *colour) },
-            CLIENT_RADIUS_PX,
-        );
+        let Inputs { status, colour, posture, .. } = inputs;
+        card::client(&mut self.svg, *colour, if status.state == "fault" { Posture::Stopped } else { *posture });
         if matches!(status.state, "wrong" | "good") {
             self.disc(&format!("halo {}", status.state), CLIENT_RADIUS_PX + 3.5);
         }
 
-        let mut laptop = Path::default();
-        laptop.outline(&[(-8.0, -7.5), (8.0, -7.5), (8.0, 3.5), (-8.0, 3.5)]).stroke((-11.5, 7.5), (11.5, 7.5));
-        svg::path(&mut self.svg, if is_stopped { "laptop fault" } else { "laptop" }, laptop);
-
         if let Some(is_held) = status.holds_lock {
-            self.padlock(if is_held { *colour } else { None }, is_held);
+            card::worn_padlock(&mut self.svg, *colour, is_held);
         }
         if status.is_shown {
             self.status_above(inputs);
         }
         self.client_text(inputs, before);
-    }
-
-    fn padlock(&mut self, colour: Option<Colour>, is_held: bool) {
-        let centre = Point { x: -CLIENT_RADIUS_PX + 1.0, y: 0.6 * CLIENT_RADIUS_PX - 1.0 };
-        let area = Area::around(centre, (2.0 * PADLOCK_RADIUS_PX, 2.0 * PADLOCK_RADIUS_PX));
-        let class = if is_held { stroked("hollow", colour) } else { "hollow doubted".to_owned() };
-        svg::rect(&mut self.svg, &class, area, PADLOCK_RADIUS_PX);
-        card::padlock(&mut self.svg, centre.pair(), [&filled("mark", colour), &stroked("shackle", colour)]);
     }
 
     fn status_above(&mut self, Inputs { slot, status, .. }: &Inputs) {
@@ -253,22 +241,28 @@ impl NodePainter<'_> {
         self.obstacles.extend([pill, Area::around(row.middle(), (used, row.height))]);
     }
 
-    fn owner(&mut self, share: Option<Share>) {
-        let is_stopped = self.badge.class == "fault";
-        let (class, ink, words) = match share {
-            Some(Share { colour: Some(colour), words }) if !is_stopped => (colour, "held", words),
-            _ => ("body fault".to_owned(), "key", self.badge.word.clone()),
-        };
+    fn owner(&mut self, server: Server) {
+        let mut canvas = Canvas::new(self.source.run, self.source.language);
+        let colour = server.colour.filter(|_| self.badge.class != "fault");
+        Server { colour, ..server }.draw(&mut canvas, Point::ORIGIN, DISC_PX);
+        self.svg = canvas.svg;
+    }
 
-        let room = 2.0 * OWNER_RADIUS_PX - 9.0;
-        self.disc(&class, OWNER_RADIUS_PX);
-        self.short_name(&format!("name middle {ink}"), -4.0, room);
-        let style = Style { class: &format!("small middle {ink}"), ..SMALL };
-        style.write(&mut self.svg, (0.0, 11.0), words.in_language(self.source.language), room);
+    /// Its queue shows through it.
+    fn band(&mut self, area: Area) {
+        let language = self.source.language;
+        let is_stopped = self.badge.class == "fault";
+        svg::rect(&mut self.svg, if is_stopped { "zone" } else { "bare" }, area, 12.0);
+
+        let baseline = area.y + area.height - 5.0;
+        Style::KEY.write(&mut self.svg, (area.x + 10.0, baseline), self.name.in_language(language), area.width / 2.0);
+        if card::state(&self.badge) != "plain" {
+            self.obstacles.push(card::status(&mut self.svg, area, &self.badge, language));
+        }
     }
 
     fn disc(&mut self, class: &str, radius: f64) {
-        svg::rect(&mut self.svg, class, Area::around(ORIGIN, (2.0 * radius, 2.0 * radius)), radius);
+        svg::rect(&mut self.svg, class, Area::around(Point::ORIGIN, (2.0 * radius, 2.0 * radius)), radius);
     }
 
     fn short_name(&mut self, class: &str, y: f64, room: f64) {

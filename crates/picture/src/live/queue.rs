@@ -1,6 +1,5 @@
 //! Under load: the requests that a node serves, and those that wait for it. Each is a dot that moves up its queue.
 
-use super::geometry::ORIGIN;
 use super::layout::Shape;
 use super::{Key, Source, Sprite};
 use crate::card::Form;
@@ -29,7 +28,7 @@ pub(super) fn class(age: Option<Age>) -> &'static str {
 
 pub(super) fn dot(class: &str, diameter: f64) -> String {
     let mut text = String::new();
-    svg::rect(&mut text, class, Area::around(ORIGIN, (diameter, diameter)), diameter / 2.0);
+    svg::rect(&mut text, class, Area::around(Point::ORIGIN, (diameter, diameter)), diameter / 2.0);
     text
 }
 

@@ -1,6 +1,7 @@
 //! Which status a node shows. The stage is quiet: a node at rest or merely busy shows none.
 
 use super::Source;
+use super::subject::Part;
 use crate::contents::has_lock;
 use crate::flow::cards::Badge;
 use faultline_figure::live::Grade;
@@ -54,6 +55,16 @@ impl Status {
             _ => {}
         }
         Status { state, badge, is_shown, holds_lock }
+    }
+
+    /// Unless it has stopped or failed, the subject has the word.
+    pub fn with(self, part: Option<&Part>) -> Status {
+        match part {
+            _ if self.state != "plain" => self,
+            Some(Part::Queued(_)) => Status { is_shown: false, ..self },
+            Some(Part::Polling(badge)) => Status { badge: badge.clone(), is_shown: true, ..self },
+            _ => self,
+        }
     }
 }
 

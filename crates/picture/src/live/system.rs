@@ -28,7 +28,7 @@ pub(super) struct System {
     planned_links: Vec<Link>,
     /// For each of the run's nodes.
     pub icons: Vec<Icon>,
-    is_under_load: bool,
+    pub is_under_load: bool,
 }
 
 /// The scene in which every node has started.
@@ -180,6 +180,11 @@ impl System {
             Some(Icon::Queue) => contents.in_pipe(),
             _ => contents,
         }
+    }
+
+    /// The height of a node's contents in one column, at one of [`Detail::ALL`].
+    pub fn contents_px(&self, node: NodeId, detail: usize) -> f64 {
+        self.needs[node.index()].heights[detail][0]
     }
 
     /// Makes room for a scene's contents too. Returns whether they need more.

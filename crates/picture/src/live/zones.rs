@@ -1,8 +1,7 @@
 //! An author's zones: a dashed frame around some nodes, with its name.
 
-use super::geometry::ORIGIN;
 use super::{Key, Source, Sprite};
-use crate::flow::Area;
+use crate::flow::{Area, Point};
 use crate::svg::{self, Style};
 use faultline_sim::trace::NodeId;
 
@@ -49,7 +48,7 @@ pub(super) fn draw(source: &Source) -> Option<Sprite> {
             Style::KEY.write(&mut text, corner, name, room);
         }
     }
-    (!text.is_empty()).then(|| Sprite::new(Key::Zones, ORIGIN, &text))
+    (!text.is_empty()).then(|| Sprite::new(Key::Zones, Point::ORIGIN, &text))
 }
 
 fn enclosing(one: Area, other: Area) -> Area {

@@ -1,9 +1,9 @@
 //! SVG text for a panel, with a copy of its words for screen readers.
 
+use crate::flow::Area;
 use crate::svg::Style;
 use crate::text_metrics::BOLD;
 use faultline_figure::ShownRun;
-use faultline_figure::ownership::Colour;
 use faultline_scenario::run::Scene;
 use faultline_scenario::words::instant;
 use faultline_sim::trace::NodeId;
@@ -17,17 +17,26 @@ pub(crate) struct Canvas<'a> {
     pub language: Language,
     pub svg: String,
     pub description: Vec<String>,
-    /// The clients that have colours, in the order of those.
-    pub competitors: Vec<NodeId>,
+}
+
+/// One line above a picture: a large part, and the rest in a long and a short wording.
+#[derive(Clone, PartialEq)]
+pub(crate) struct Headline {
+    pub strong: Text,
+    /// The colour of the large part.
+    pub class: &'static str,
+    pub rest: [Text; 2],
+}
+
+impl Headline {
+    pub fn of(strong: Text, class: &'static str, rest: Text) -> Headline {
+        Headline { strong, class, rest: [rest.clone(), rest] }
+    }
 }
 
 impl<'a> Canvas<'a> {
     pub fn new(run: &'a ShownRun, language: Language) -> Canvas<'a> {
-        Canvas { run, language, svg: String::new(), description: Vec::new(), competitors: Vec::new() }
-    }
-
-    pub fn colour(&self, node: NodeId) -> Option<Colour> {
-        self.competitors.iter().position(|client| *client == node).map(Colour::nth)
+        Canvas { run, language, svg: String::new(), description: Vec::new() }
     }
 
     pub fn name(&self, node: NodeId) -> Text {
@@ -50,6 +59,24 @@ impl<'a> Canvas<'a> {
         let at = instant(scene.at);
         let timed = say!("{title} at {at}", "{}（{at}）", title.zh);
         self.say(STRONG, (left, 15.0), if self.run.scenario.schedule.is_none() { &timed } else { title }, room);
+    }
+
+    /// Writes a headline in the middle of an area's top.
+    pub fn headline(&mut self, area: Area, Headline { strong, class, rest }: &Headline) {
+        const GAP_PX: f64 = 6.0;
+        let large = Style { class: &format!("tally end {class}"), size: 22.0 * BOLD };
+        let small = Style { class: "lead", size: 15.0 };
+        let strong_px = self.width(large, strong).min(0.7 * area.width);
+        let room = area.width - strong_px - GAP_PX;
+        let rest = self.fitting(small, rest, room);
+
+        // The two parts meet at one point, so that a font's own widths cannot part them.
+        let x = area.middle().x + (strong_px - self.width(small, rest).min(room)) / 2.0;
+        for (style, x, text, room) in [(large, x - GAP_PX / 2.0, strong, strong_px), (small, x + GAP_PX / 2.0, rest, room)] {
+            if *text != Text::NONE {
+                self.say(style, (x, area.y + 24.0), text, room);
+            }
+        }
     }
 
     /// The long wording if it fits, or else the short one.

@@ -41,8 +41,8 @@ fn views_per_row(width: f64) -> usize {
 /// The height of a panel as a strip across a picture of this size.
 pub(crate) fn strip_px(kind: Kind, (width, height): (f64, f64)) -> f64 {
     match kind {
-        Kind::Queue | Kind::Lock => queue::HEIGHT_PX,
-        Kind::Ring => (0.39 * height).clamp(150.0, 220.0).floor(),
+        Kind::Queue | Kind::Lock => queue::COMPACT_PX,
+        Kind::Ring => (0.42 * height).clamp(180.0, 240.0).floor(),
         Kind::Shards { count } => shards::height(count, width),
         Kind::Sum => sum::HEIGHT_PX,
         Kind::Views { count } if count > views_per_row(width) && height >= 400.0 => 2.0 * VIEW_ROW_PX,

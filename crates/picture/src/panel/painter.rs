@@ -45,7 +45,7 @@ impl Painter {
         let drawn = scene.panels.iter().find_map(|panel| {
             match (panel, kind) {
                 (Panel::Queue(queue), Kind::Queue | Kind::Lock) => {
-                    queue::draw(&mut canvas, (area, column), (queue, kind), scene);
+                    queue::draw_strip(&mut canvas, (area, column), (queue, kind), scene);
                 }
                 (Panel::Ring(ring), Kind::Ring) => self.ring.draw([&mut background, &mut canvas], area, ring, scene),
                 (Panel::Shards(shards), Kind::Shards { .. }) => {

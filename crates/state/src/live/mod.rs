@@ -118,7 +118,7 @@ fn simulate(player: &PlayerState, scenario: Scenario, now: Instant, input: &Inpu
 fn describe(run: &ShownRun, input: &Input) -> Text {
     let protocol = run.scenario.protocol;
     match (input, run.scenario.faults.last()) {
-        (Input::Inject(_), Some(fault)) => Words::new(protocol, &run.topology).fault(fault),
+        (Input::Inject(_) | Input::Add(..), Some(fault)) => Words::new(protocol, &run.topology).fault(fault),
         (Input::Set(key, value), _) => setting(protocol, key, &value.to_string()),
         (Input::Reseed, _) => Text::new("Another seed", "换一个种子"),
         (Input::Heal, _) => Text::new("Heal the partition", "恢复网络"),

@@ -213,9 +213,9 @@ fn Circular(CircularProps { ctx, ring, names, keys, placement }: &CircularProps)
     });
     let side = if ctx.breakpoint.is_phone() { 288.0 } else { 352.0 };
     let placed = Placed { ring, keys, placement };
-    let circle = Circle::fit(Area { x: 0.0, y: 0.0, width: side, height: side }, placed);
+    let circle = Circle::fit(Area { x: 0.0, y: 0.0, width: side, height: side });
     let figure = use_memo((ring.clone(), keys.clone(), placement.clone(), circle), |_| {
-        Html::from_html_unchecked(format!("<svg>{}</svg>", circle.draw(&ctx.run, placed)).into())
+        Html::from_html_unchecked(format!("<svg>{}</svg>", circle.draw(&ctx.run, ctx.language, placed)).into())
     });
     let key = pointed.unwrap_or(*chosen).min(keys.positions.len().saturating_sub(1));
     let walk = keys.positions.get(key).and_then(|position| Walk::of(placement, &keys.names[key], *position, key));

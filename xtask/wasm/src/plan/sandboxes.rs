@@ -26,9 +26,20 @@ pub fn needs<'a>(
     let common = graph.main_module(|name| is_boundary(name) || names::protocol(name).is_some());
     let mut needs = BTreeMap::new();
     for (folder, entry_points) in entry_points.iter().filter(|(folder, _)| !folder.starts_with(names::PROGRAMS)) {
-        let own = graph.reach(entry_points.iter().copied(), is_boundary);
+        let own = graph.reach(entry_points.iter().copied().chain(vtable(graph, entry_points)), is_boundary);
         let beyond_main = own.union(&common).filter(|symbol| !main_module.contains(symbol));
         needs.insert(folder.as_str(), beyond_main.copied().collect());
     }
     needs
+}
+
+/// The table that has most of a protocol's entry points. Its other methods have been merged with those of other protocols, and
+/// are named after one of them.
+fn vtable(graph: &Graph, entry_points: &[Symbol]) -> Option<Symbol> {
+    let mut counts: BTreeMap<Symbol, usize> = BTreeMap::new();
+    let takers = entry_points.iter().filter_map(Symbol::function).flat_map(|id| graph.address_takers(id));
+    for taker in takers.filter(|taker| taker.function().is_none()) {
+        *counts.entry(*taker).or_default() += 1;
+    }
+    counts.into_iter().max_by_key(|(_, count)| *count).map(|(table, _)| table)
 }

@@ -15,6 +15,12 @@ pub struct Modulo {
     available: Table<Vec<Index>>,
 }
 
+impl Modulo {
+    pub fn hash(key: &[u8]) -> u64 {
+        xxh64(key, 0)
+    }
+}
+
 impl Balancer for Modulo {
     fn guarantees(&self) -> &'static [Guarantee] {
         &[Guarantee::KeysStay]
@@ -22,7 +28,7 @@ impl Balancer for Modulo {
 
     fn pick(&mut self, request: &Request, fleet: &Fleet) -> Option<Index> {
         let available = self.available.of(fleet, || fleet.available().map(|(index, _)| index).collect());
-        let remainder = xxh64(request.key, 0).checked_rem(available.len() as u64)?;
+        let remainder = Modulo::hash(request.key).checked_rem(available.len() as u64)?;
         available.get(remainder as usize).copied()
     }
 }

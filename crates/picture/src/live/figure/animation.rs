@@ -5,7 +5,6 @@ use super::text::Block;
 use super::{Figure, Side};
 use crate::flow::{Area, Point};
 use crate::live::countdown::Arc;
-use crate::live::geometry::ORIGIN;
 use crate::live::{Key, Sprite, Stage};
 use std::collections::BTreeMap;
 
@@ -64,7 +63,7 @@ impl<'a> Animation<'a> {
             Animation { figure, height: 0.0, drawings: Vec::new(), frames: Vec::new(), indices: BTreeMap::new() };
         let header = Block::header(figure);
         let (sides, bottom) = figure.sides(header.height);
-        let title = animation.place_text(header, ORIGIN);
+        let title = animation.place_text(header, Point::ORIGIN);
         animation.frames = vec![vec![title]; positions_ms.len()];
 
         for mut side in sides {
@@ -128,7 +127,7 @@ impl<'a> Animation<'a> {
     }
 
     fn place_arc(&mut self, arc: &Arc, side: &Side) -> Placement {
-        let extent = Area::around(ORIGIN, (8.0, 8.0)).grown(arc.radius);
+        let extent = Area::around(Point::ORIGIN, (8.0, 8.0)).grown(arc.radius);
         let circle = Drawing { svg: arc.circle(), extent, key: Some(Key::Arcs) };
         let at = arc.centre * side.stage.zoom + side.corner();
         Placement { share: arc.share, ..self.place(circle.zoomed(side.stage.zoom), at) }
@@ -172,10 +171,10 @@ fn extent(sprite: &Sprite, stage: &Stage) -> Area {
     match (sprite.key, body) {
         (Key::Message(_), Some(body)) => body.grown(2.0),
         (Key::Node(node), Some(_)) => stage.layout.slots[node.index()].shape.extent().grown(OVERHANG_PX),
-        (Key::Queued(..), _) => Area::around(ORIGIN, (20.0, 20.0)),
+        (Key::Queued(..), _) => Area::around(Point::ORIGIN, (20.0, 20.0)),
         (Key::Queue(node), _) => stage.layout.slots[node.index()].shape.extent().grown(2.0),
         (Key::TimeLeft(_), _) => COUNTDOWN,
-        (Key::Item(_), _) if sprite.at != ORIGIN => ITEM,
+        (Key::Item(_), _) if sprite.at != Point::ORIGIN => ITEM,
         _ => Area { x: 0.0, y: 0.0, width: stage.size.0 - sprite.at.x, height: stage.size.1 - sprite.at.y },
     }
 }

@@ -7,18 +7,16 @@ mod grid;
 mod lanes;
 mod sizes;
 
-use super::geometry::ORIGIN;
 use super::tiers::Tier;
-use crate::card::Form;
+use crate::card::{CLIENT_RADIUS_PX, Form};
 use crate::contents::Detail;
 use crate::flow::{Area, Point};
+use crate::panel::ring::DISC_PX;
 use faultline_sim::trace::NodeId;
 
 /// From this width on, a picture reads from left to right.
 pub(super) const WIDE_PX_MIN: f64 = 560.0;
 pub(super) const PEER_RADIUS_PX: f64 = 32.0;
-pub(super) const OWNER_RADIUS_PX: f64 = 24.0;
-pub(super) const CLIENT_RADIUS_PX: f64 = 21.0;
 /// A client's name, and the distance from its disc to that.
 pub(super) const CLIENT_NAME_PX: f64 = 17.0;
 const CLIENT_GAP_PX: f64 = 5.0;
@@ -39,8 +37,12 @@ pub(super) enum Shape {
     },
     /// A disc among its peers.
     Peer,
-    /// A disc beside the hash ring.
+    /// A server's disc on a hash ring, or above its bucket.
     Owner,
+    /// A lock service, which has its queue inside.
+    Band {
+        size: (f64, f64),
+    },
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -145,7 +147,7 @@ impl Shape {
                 let width = text.width.max(diameter);
                 Area { x: -width / 2.0, y: -CLIENT_TOP_PX, width, height: CLIENT_TOP_PX + text.y + text.height }
             }
-            (Shape::Peer, _) => Area::around(ORIGIN, PEER_PX),
+            (Shape::Peer, _) => Area::around(Point::ORIGIN, PEER_PX),
             _ => self.body(),
         }
     }
@@ -153,12 +155,13 @@ impl Shape {
     /// Where its messages begin and end, and where it can be tapped.
     pub fn body(self) -> Area {
         let radius = match self {
-            Shape::Card(card) => return Area::around(ORIGIN, (card.width, card.height)),
+            Shape::Card(card) => return Area::around(Point::ORIGIN, (card.width, card.height)),
             Shape::Client { .. } => CLIENT_RADIUS_PX,
             Shape::Peer => PEER_RADIUS_PX,
-            Shape::Owner => OWNER_RADIUS_PX,
+            Shape::Owner => DISC_PX,
+            Shape::Band { size } => return Area::around(Point::ORIGIN, size),
         };
-        Area::around(ORIGIN, (2.0 * radius, 2.0 * radius))
+        Area::around(Point::ORIGIN, (2.0 * radius, 2.0 * radius))
     }
 
     /// The room for a client's name and contents.
@@ -206,15 +209,18 @@ impl Slot {
                 (from.y, to.y) = (y, y);
             }
         }
-        [from, to]
+
+        // A client is straight below its place in a queue, and its link ends at the band's edge.
+        let edge = |band: &Slot, x| Point { x, y: band.centre.y + band.body().height / 2.0 };
+        match (self.shape, other.shape) {
+            (Shape::Band { .. }, _) => [edge(self, to.x), to],
+            (_, Shape::Band { .. }) => [from, edge(other, from.x)],
+            _ => [from, to],
+        }
     }
 
     fn touches(&self, other: &Slot) -> bool {
-        match (self.shape, other.shape) {
-            _ if !self.is_placed() => false,
-            (Shape::Owner, Shape::Owner) => (self.centre - other.centre).length() < 2.0 * OWNER_RADIUS_PX,
-            _ => self.extent().meets(&other.extent()),
-        }
+        self.is_placed() && self.extent().meets(&other.extent())
     }
 }
 

@@ -1,7 +1,8 @@
 //! The shape and the size of each node in a plan.
 
 use super::lanes::Plan;
-use super::{CLIENT_GAP_PX, CLIENT_NAME_PX, CLIENT_RADIUS_PX, Card, Need, PEER_PX, Problem, Role, Shape, Slot};
+use super::{CLIENT_GAP_PX, CLIENT_NAME_PX, Card, Need, PEER_PX, Problem, Role, Shape, Slot};
+use crate::card::CLIENT_RADIUS_PX;
 use crate::card::{self, Form};
 use faultline_sim::trace::NodeId;
 

@@ -1,98 +1,118 @@
-//! The ring itself: each arc has its owner's colour, virtual nodes are outside it and keys inside. A few of either are
-//! labelled, and many are ticks. Positions run clockwise from the top.
+//! The ring itself: each arc has its owner's colour, the servers' points are on it, and the keys are inside. Positions run
+//! clockwise from the top.
 
-use super::{KEY_RADIUS_PX, KEYS_MAX, Placed, colour, dot, is_striped};
-use crate::flow::Area;
+use super::super::canvas::Canvas;
+use super::marks::{CHIP_PX, DISC_PX, Server, chip, paint};
+use super::{COLOURS, KEYS_MAX, Lookup, Placed, colour, words};
+use crate::colour::filled;
+use crate::flow::{Area, Point};
 use crate::path::{Path, written};
-use crate::svg;
-use crate::text_metrics::abbreviated;
+use crate::svg::{self, Style};
+use crate::text_metrics::BOLD;
 use faultline_figure::ShownRun;
 use faultline_protocol::placement::Keys;
 use faultline_sim::sorted::sort_by_key;
+use faultline_text::{Language, Text, say};
 use std::f64::consts::TAU;
 
-/// With more virtual nodes for each server, they have no labels.
+/// With more virtual nodes for each server, the arcs alone show them.
 const POINTS_MAX: u32 = 8;
-/// How far labels are from the ring, and from each other.
-const TAG_OFFSET_PX: f64 = 30.0;
-const TAG_GAP_PX: f64 = 32.0;
-const KEY_OFFSET_PX: f64 = 28.0;
-const KEY_GAP_PX: f64 = 2.0 * KEY_RADIUS_PX + 2.0;
+const POINT_PX: f64 = 17.0;
+/// How far inside the ring a key with its name is, a key without, and a lookup's walk.
+const CHIP_OFFSET_PX: f64 = -34.0;
+const DOT_OFFSET_PX: f64 = -23.0;
+const WALK_OFFSET_PX: f64 = -25.0;
+const DOT_PX: f64 = 10.0;
+/// The least radius that leaves room for words in the middle.
+const WORDS_PX_MIN: f64 = 78.0;
 
 /// Where a ring is drawn.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Circle {
-    x: f64,
-    y: f64,
+    centre: Point,
     radius: f64,
-    has_tags: bool,
 }
 
-pub(crate) fn angle(position: u64) -> f64 {
+fn angle(position: u64) -> f64 {
     position as f64 / 2f64.powi(64) * TAU
 }
 
 impl Circle {
     /// The largest ring in an area.
-    pub fn fit(area: Area, Placed { placement, .. }: Placed) -> Circle {
-        let half = area.width.min(area.height) / 2.0;
-        let half_min = if placement.arcs.len() <= POINTS_MAX as usize { 95.0 } else { 150.0 };
-        let has_tags = half >= half_min
-            && placement.shares.iter().all(|share| share.points <= POINTS_MAX)
-            && placement.arcs.len() as f64 * TAG_GAP_PX <= 0.9 * TAU * (half - 18.0);
-        let radius = (half - if has_tags { TAG_OFFSET_PX + 18.0 } else { 15.0 }).max(1.0);
-        Circle { x: area.x + area.width / 2.0, y: area.y + area.height / 2.0, radius, has_tags }
+    pub fn fit(area: Area) -> Circle {
+        Circle { centre: area.middle(), radius: (area.width.min(area.height) / 2.0 - DISC_PX - 1.0).max(1.0) }
     }
 
-    /// A ring whose virtual nodes are ticks.
-    pub(crate) fn untagged(x: f64, y: f64, radius: f64) -> Circle {
-        Circle { x, y, radius, has_tags: false }
+    pub(super) fn side(&self) -> f64 {
+        2.0 * (self.radius + DISC_PX + 1.0)
     }
 
     /// The point at an angle, so many pixels outside the ring.
-    fn point(&self, angle: f64, offset: f64) -> (f64, f64) {
-        (self.x + (self.radius + offset) * angle.sin(), self.y - (self.radius + offset) * angle.cos())
+    fn point(&self, angle: f64, offset: f64) -> Point {
+        self.centre + Point::on_dial(angle) * (self.radius + offset)
     }
 
     fn arc(&self, from: f64, to: f64, offset: f64) -> String {
         // An arc of a whole turn would not be drawn.
         let to = to.min(from + TAU - 0.005);
-        let (x, y) = self.point(from, offset);
-        let (to_x, to_y) = self.point(to, offset);
-        let [x, y, radius, to_x, to_y] = [x, y, self.radius + offset, to_x, to_y].map(written);
+        let [start, end] = [from, to].map(|angle| self.point(angle, offset));
+        let [x, y, radius, to_x, to_y] = [start.x, start.y, self.radius + offset, end.x, end.y].map(written);
         format!("M{x} {y}A{radius} {radius} 0 {} 1 {to_x} {to_y}", u8::from(to - from > TAU / 2.0))
     }
 
     /// The key that is nearest in direction to a point.
     pub fn key_near(&self, keys: &Keys, x: f64, y: f64) -> Option<usize> {
-        let direction = (x - self.x).atan2(self.y - y);
+        let direction = (x - self.centre.x).atan2(self.centre.y - y);
         let nearness = keys.positions.iter().map(|position| (angle(*position) - direction).cos());
         nearness.enumerate().max_by(|(_, one), (_, other)| one.total_cmp(other)).map(|(key, _)| key)
     }
 
-    /// The ring with its virtual nodes and keys, as SVG elements.
-    pub fn draw(&self, run: &ShownRun, placed: Placed) -> String {
+    /// The ring alone, with its servers and keys, as SVG elements.
+    pub fn draw(&self, run: &ShownRun, language: Language, placed: Placed) -> String {
+        let mut canvas = Canvas::new(run, language);
+        self.draw_band(&mut canvas.svg, placed);
+        for (_, at, key) in self.keys(placed) {
+            canvas.svg += &svg::moved(&key, at.x, at.y);
+        }
+        for (index, at) in self.servers(placed) {
+            Server::of(placed.ring, index).draw(&mut canvas, at, DISC_PX);
+        }
+        canvas.svg
+    }
+
+    /// The walk of one of its keys, as SVG elements.
+    pub fn lookup(&self, placed: Placed, key: usize) -> String {
         let mut text = String::new();
-        self.virtual_nodes(&mut text, run, placed);
-        self.arcs(&mut text, placed);
-        if placed.keys.positions.len() > KEYS_MAX {
-            self.key_ticks(&mut text, placed);
-            return text;
-        }
-        let (dots, radius, offset) = self.dots(placed.keys);
-        let mut leaders = Path::default();
-        for (_, at, shown) in &dots {
-            leaders.stroke(self.point(*at, -4.0), self.point(*shown, offset));
-        }
-        svg::path(&mut text, "line", leaders);
-        for (key, _, shown) in dots {
-            dot(&mut text, placed.placement, key, self.point(shown, offset), radius);
+        if let Some(lookup) = Lookup::of_key(placed, key) {
+            self.draw_lookup(&mut text, placed, &lookup);
         }
         text
     }
 
-    /// One path for each owner, with no more pieces than the ring has pixels. A server that has just joined is drawn thicker.
-    fn arcs(&self, text: &mut String, Placed { ring, placement, .. }: Placed) {
+    /// Where each server is, if each has one point. Those that would touch make way for each other.
+    pub(super) fn servers(&self, Placed { placement, .. }: Placed) -> Vec<(usize, Point)> {
+        if placement.shares.iter().any(|share| share.points > 1) {
+            return Vec::new();
+        }
+        let angles = spread(placement.arcs.iter().map(|arc| angle(arc.until)).collect(), (2.0 * DISC_PX + 2.0) / self.radius);
+        placement.arcs.iter().zip(angles).map(|(arc, angle)| (arc.owner.into(), self.point(angle, 0.0))).collect()
+    }
+
+    /// The arcs, with a few virtual nodes as points, and many keys as ticks.
+    pub(super) fn draw_band(&self, text: &mut String, placed @ Placed { keys, placement, .. }: Placed) {
+        self.draw_arcs(text, placed);
+        let most = placement.shares.iter().map(|share| share.points).max().unwrap_or(0);
+        for arc in placement.arcs.iter().filter(|_| (2..=POINTS_MAX).contains(&most)) {
+            let area = Area::around(self.point(angle(arc.until), 0.0), (POINT_PX, POINT_PX));
+            svg::rect(text, &filled("point", paint(arc.owner.into())), area, POINT_PX / 2.0);
+        }
+        if keys.positions.len() > KEYS_MAX {
+            self.draw_ticks(text, placed);
+        }
+    }
+
+    /// One path for each owner, with no more pieces than the ring has pixels.
+    fn draw_arcs(&self, text: &mut String, Placed { ring, placement, .. }: Placed) {
         let mut paths = vec![String::new(); ring.owners.len()];
         // Positions after the last virtual node belong to the first.
         let wrapped = placement.arcs.first().map(|first| (TAU, first.owner));
@@ -105,102 +125,112 @@ impl Circle {
                 from = to;
             }
         }
-        for (index, (path, owner)) in paths.iter().zip(&ring.owners).enumerate() {
-            let joined = if owner.was_available { "" } else { " joined" };
-            *text += &format!("<path class=\"arc {}{joined}\" d=\"{path}\"/>", colour(index));
-            if is_striped(index) {
+
+        for (index, path) in paths.iter().enumerate().filter(|(_, path)| !path.is_empty()) {
+            *text += &format!("<path class=\"arc {}\" d=\"{path}\"/>", colour(index));
+            // An earlier owner has the same colour.
+            if index >= COLOURS {
                 *text += &format!("<path class=\"inlay\" d=\"{path}\"/>");
             }
         }
     }
 
-    fn virtual_nodes(&self, text: &mut String, run: &ShownRun, Placed { ring, placement, .. }: Placed) {
-        let at: Vec<f64> = placement.arcs.iter().map(|arc| angle(arc.until)).collect();
-        if !self.has_tags {
-            let ticks = at.iter().zip(&placement.arcs).map(|(at, arc)| (*at, arc.owner));
-            return self.ticks(text, "spoke", ticks, (4.0, 10.0));
-        }
-        let shown = spread(at.clone(), TAG_GAP_PX / (self.radius + TAG_OFFSET_PX));
-        let mut leaders = String::new();
-        let mut tags = String::new();
-        for ((arc, at), shown) in placement.arcs.iter().zip(at).zip(shown) {
-            let Some(owner) = ring.owners.get(usize::from(arc.owner)) else { continue };
-            let colour = colour(arc.owner.into());
-            let (x, y) = self.point(shown, TAG_OFFSET_PX);
-            let mut leader = Path::default();
-            leader.stroke(self.point(at, -7.0), self.point(at, 11.0)).line(x, y);
-            svg::path(&mut leaders, &format!("spoke {colour}"), leader);
-            svg::rect(&mut tags, &colour, Area { x: x - 13.0, y: y - 9.0, width: 26.0, height: 18.0 }, 5.0);
-            let name = run.topology.display_name(owner.node);
-            let tag = abbreviated(&name).unwrap_or_else(|| name.en.chars().take(2).collect());
-            svg::words(&mut tags, "status middle held", x, y + 4.0, &tag);
-        }
-        *text += &(leaders + &tags);
-    }
-
-    fn key_ticks(&self, text: &mut String, Placed { keys, placement, .. }: Placed) {
-        for (class, has_moved, length) in [("spoke stayed", false, 5.0), ("spoke moved", true, 16.0)] {
-            let owned = keys.positions.iter().zip(&placement.now).enumerate();
-            let owned = owned.filter(|(key, _)| placement.moved_from(*key).is_some() == has_moved);
-            let ticks = owned.filter_map(|(_, (position, owner))| Some((angle(*position), (*owner)?)));
-            self.ticks(text, class, ticks, (-8.0, -8.0 - length));
-        }
-    }
-
-    /// Ticks at angles, in their owners' colours: one path for each owner, and one tick where several would touch.
-    fn ticks(&self, text: &mut String, class: &str, ticks: impl Iterator<Item = (f64, u16)>, (from, to): (f64, f64)) {
-        let mut is_taken = vec![false; (TAU * self.radius / 2.5) as usize + 1];
-        let mut paths: Vec<Path> = Vec::new();
-        for (at, owner) in ticks {
-            let Some(is_taken) = is_taken.get_mut((at * self.radius / 2.5) as usize) else { continue };
-            if !std::mem::replace(is_taken, true) {
-                let owner = usize::from(owner);
-                paths.resize_with(paths.len().max(owner + 1), Path::default);
-                paths[owner].stroke(self.point(at, from), self.point(at, to));
+    /// A tick for each key, long if it has moved: one path for each owner, and one tick where several would touch.
+    fn draw_ticks(&self, text: &mut String, Placed { ring, keys, placement }: Placed) {
+        const PITCH_PX: f64 = 2.5;
+        for (class, has_moved, length) in [("stayed", false, 5.0), ("moved", true, 16.0)] {
+            let mut is_taken = vec![false; (TAU * self.radius / PITCH_PX) as usize + 1];
+            let mut paths: Vec<Path> = ring.owners.iter().map(|_| Path::default()).collect();
+            for (key, (position, owner)) in keys.positions.iter().zip(&placement.now).enumerate() {
+                let at = angle(*position);
+                if placement.moved_from(key).is_some() == has_moved
+                    && let Some(path) = owner.and_then(|owner| paths.get_mut(usize::from(owner)))
+                    && let Some(is_taken) = is_taken.get_mut((at * self.radius / PITCH_PX) as usize)
+                    && !std::mem::replace(is_taken, true)
+                {
+                    path.stroke(self.point(at, -8.0).pair(), self.point(at, -8.0 - length).pair());
+                }
+            }
+            for (owner, path) in paths.into_iter().enumerate().filter(|(_, path)| !path.is_empty()) {
+                svg::path(text, &format!("spoke {class} {}", colour(owner)), path);
             }
         }
-        for (owner, path) in paths.into_iter().enumerate().filter(|(_, path)| !path.is_empty()) {
-            svg::path(text, &format!("{class} {}", colour(owner)), path);
-        }
     }
 
-    /// Each of a few keys with its angle and the angle of its dot; the dots' radius; and their offset from the ring.
-    fn dots(&self, keys: &Keys) -> (Vec<(usize, f64, f64)>, f64, f64) {
+    /// Each of a few keys with its centre and its chip, which has its name if there is room.
+    pub(super) fn keys(&self, Placed { keys, placement, .. }: Placed) -> Vec<(usize, Point, String)> {
+        if keys.positions.len() > KEYS_MAX {
+            return Vec::new();
+        }
         let mut order: Vec<(usize, u64)> = keys.positions.iter().copied().enumerate().collect();
         sort_by_key(&mut order, |(_, position)| *position);
-        let has_numbers = order.len() as f64 * KEY_GAP_PX <= 0.9 * TAU * (self.radius - KEY_OFFSET_PX - 2.0);
-        let (radius, offset) = if has_numbers { (KEY_RADIUS_PX, -KEY_OFFSET_PX + 4.0) } else { (3.0, -13.0) };
-        let at = order.iter().map(|(_, position)| angle(*position));
-        let shown = spread(at.clone().collect(), (2.0 * radius + 2.0) / (self.radius + offset).max(1.0));
-        (order.iter().zip(at).zip(shown).map(|(((key, _), at), shown)| (*key, at, shown)).collect(), radius, offset)
+
+        let named_px = keys.labels.iter().map(|label| Style::NAME_ABOVE.width(label) + 9.0).fold(CHIP_PX, f64::max);
+        let has_names = order.len() as f64 * (named_px + 1.0) <= TAU * (self.radius + CHIP_OFFSET_PX) && self.radius >= 100.0;
+        let (size, offset) = if has_names { ((named_px, CHIP_PX - 2.0), CHIP_OFFSET_PX) } else { ((DOT_PX, DOT_PX), DOT_OFFSET_PX) };
+        let gap = (size.0 + 1.0) / (self.radius + offset).max(1.0);
+        let angles = spread(order.iter().map(|(_, position)| angle(*position)).collect(), gap);
+
+        let mut chips = Vec::new();
+        for (&(key, _), angle) in order.iter().zip(angles) {
+            let Some(owner @ Some(_)) = placement.now.get(key) else { continue };
+            let label = [keys.labels[key].as_str()];
+            let chip = chip(*owner, placement.moved_from(key).is_some(), size, &label[..usize::from(has_names)]);
+            chips.push((key, self.point(angle, offset), chip));
+        }
+        chips
     }
 
-    /// A key's lookup: from its position clockwise to its owner's virtual node, past those of servers that are full.
-    pub fn lookup(&self, Placed { keys, placement, .. }: Placed, key: usize) -> String {
-        let Some(position) = keys.positions.get(key) else { return String::new() };
-        let Some(Some(owner)) = placement.now.get(key) else { return String::new() };
-        let distance = placement.walk(*position, *owner).last().map_or(0, |arc| arc.until.wrapping_sub(*position));
-        let from = angle(*position);
-        let mut text = format!("<path class=\"sought\" d=\"{}\"/>", self.arc(from, from + angle(distance), 0.0));
-        if keys.positions.len() <= KEYS_MAX {
-            let (dots, radius, offset) = self.dots(keys);
-            for (.., shown) in dots.into_iter().filter(|(own, ..)| *own == key) {
-                let (x, y) = self.point(shown, offset);
-                let mut halo = Path::default();
-                halo.circle(x, y, radius + 2.5);
-                svg::path(&mut text, "edge", halo);
+    /// In the middle: how many fair shares the busiest server has.
+    pub(super) fn draw_balance(&self, canvas: &mut Canvas, Placed { ring, placement, .. }: Placed) {
+        let Some(evenness) = placement.evenness_of_ring(ring).filter(|_| self.radius >= WORDS_PX_MIN) else { return };
+        let tenths = (evenness.most + 50) / 100;
+        let factor = format!("{}.{}×", tenths / 10, tenths % 10);
+
+        let Point { x, y } = self.centre;
+        let small = Style { class: "key small middle", ..Style::KEY };
+        let room = 2.0 * WORDS_PX_MIN - 64.0;
+        canvas.say(small, (x, y - 18.0), &Text::new("busiest server", "最忙的服务器是"), room);
+        canvas.say(Style { class: "tally middle", size: 22.0 * BOLD }, (x, y + 7.0), &say!("{factor}", "{factor}"), room);
+        canvas.say(small, (x, y + 24.0), &Text::new("the fair share", "平均份额"), room);
+    }
+
+    /// From a key's position clockwise to its owner's point, past those of servers that are full.
+    pub(super) fn draw_lookup(&self, text: &mut String, placed: Placed, lookup: &Lookup) {
+        let Some([position, end]) = lookup.walk else { return };
+        let from = angle(position);
+        let to = from + angle(end.wrapping_sub(position));
+        // Among the other keys, it runs on the ring itself.
+        let offset = if lookup.is_typed { WALK_OFFSET_PX } else { 0.0 };
+        *text += &format!("<path class=\"sought\" pathLength=\"1\" d=\"{}\"/>", self.arc(from, to, offset));
+
+        let start = Area::around(self.point(from, offset), (DOT_PX, DOT_PX));
+        svg::rect(text, "point asks", start, DOT_PX / 2.0);
+        if !lookup.is_typed {
+            for (_, at, _) in self.keys(placed).into_iter().filter(|(key, ..)| placed.keys.labels[*key] == lookup.label) {
+                let mut leader = Path::default();
+                leader.stroke(start.middle().pair(), start.middle().towards(at, 0.6).pair());
+                svg::path(text, "edge", leader);
             }
+            return;
         }
-        let (x, y) = self.point(from, 0.0);
-        let mut start = Path::default();
-        start.circle(x, y, 4.0);
-        svg::path(&mut text, "hollow", start);
-        text
+
+        let tip = self.point(to, offset);
+        let mut head = Path::default();
+        let [left, right] = [5.0, -5.0].map(|aside| self.point(to - 7.0 / self.radius, offset + aside));
+        head.stroke(left.pair(), tip.pair()).line(right.x, right.y);
+        svg::path(text, "sought head", head);
+
+        let label = words::cut(&lookup.label);
+        let size = ((Style::NAME_ABOVE.width(&label) + 16.0).min(self.radius), CHIP_PX + 2.0);
+        let inward = Point::on_dial(from);
+        let at = self.point(from, offset - 10.0 - (inward.x.abs() * size.0 + inward.y.abs() * size.1) / 2.0);
+        *text += &svg::moved(&chip(None, false, size, &[&label]), at.x, at.y);
     }
 }
 
 /// Pushes ascending angles apart until neighbours on the circle are about `gap` from each other.
-pub(crate) fn spread(mut angles: Vec<f64>, gap: f64) -> Vec<f64> {
+fn spread(mut angles: Vec<f64>, gap: f64) -> Vec<f64> {
     const ROUNDS_MAX: usize = 600;
     let count = angles.len();
     let gap = gap.min(TAU / count as f64);

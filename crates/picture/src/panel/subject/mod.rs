@@ -5,10 +5,9 @@ mod charts;
 mod lists;
 mod logs;
 mod notes;
-mod owners;
 
 use super::canvas::Canvas;
-use super::{Drawing, Kind, LANE_PX, Painter, Size, TABLES_PX, VIEW_ROW_PX, queue, shards, sum, tables, views_per_row};
+use super::{Drawing, Kind, LANE_PX, Painter, Size, TABLES_PX, VIEW_ROW_PX, queue, ring, shards, sum, tables, views_per_row};
 use crate::contents;
 use crate::flow::Area;
 use charts::Axes;
@@ -17,18 +16,15 @@ use faultline_figure::ShownRun;
 use faultline_figure::subject;
 use faultline_protocol::annotation::Show;
 use faultline_scenario::run::Scene;
-use faultline_sim::show::{ConditionKind, Panel};
-use faultline_sim::trace::{NodeId, StretchKind};
+use faultline_sim::show::Panel;
 use faultline_text::{Language, Text};
 use notes::Note;
-use owners::Form;
 
 /// A subject is drawn about this wide, and then enlarged. The least scale brings its smallest text to 12 px.
 const PANEL_PX: f64 = 380.0;
 const SCALES: (f64, f64) = (1.1, 1.2);
 const TOP_PX: f64 = 10.0;
-/// The least and the usual height of a ring with its legend.
-const RING_PX: (f64, f64) = (300.0, 464.0);
+const RING_PX_MIN: f64 = 260.0;
 const WIDTH_PX_MIN: f64 = 240.0;
 /// From this width on, the notes are beside the subject, and take so much of it.
 const NOTES_BESIDE_PX: f64 = 960.0;
@@ -41,6 +37,8 @@ pub enum Topic {
     Panel(Kind),
     Charts,
     Logs,
+    /// The queues for a ledger's rows.
+    RowLocks,
     /// What each node stores, such as the tables of each shard.
     Lists,
     /// The nodes' cards, which every run has.
@@ -57,6 +55,7 @@ impl Topic {
         match Kind::of(run).filter(|kind| !subject::is_optional(*kind, run)) {
             Some(kind) => Topic::Panel(kind),
             None if logs::has_logs(&scene) => Topic::Logs,
+            None if queue::has_row_queue(run) => Topic::RowLocks,
             None if lists::of(&scene).is_some() && contents::sections(&scene).is_none() => Topic::Lists,
             None => Topic::Nodes,
         }
@@ -69,7 +68,7 @@ impl Topic {
         }
 
         match self {
-            Topic::Nodes => false,
+            Topic::Nodes | Topic::RowLocks => false,
             // A user's program may use its database as a mere store.
             Topic::Panel(Kind::Tables { .. }) if run.scenario.own_source().is_some() => {
                 run.scene(run.story().decisive).panels.iter().any(is_contended)
@@ -81,7 +80,7 @@ impl Topic {
 
     pub fn name(self) -> Text {
         match self {
-            Topic::Panel(Kind::Queue | Kind::Lock) => Text::new("Queue", "等待队列"),
+            Topic::Panel(Kind::Queue | Kind::Lock) | Topic::RowLocks => Text::new("Queue", "等待队列"),
             Topic::Panel(Kind::Ring) => Text::new("Keys", "key 分布"),
             Topic::Panel(Kind::Shards { .. }) => Text::new("Shards", "分片"),
             Topic::Panel(Kind::Tables { .. }) => Text::new("Index", "索引"),
@@ -96,6 +95,7 @@ impl Topic {
             Topic::Panel(kind) => super::key(kind),
             Topic::Charts => "charts",
             Topic::Logs => "logs",
+            Topic::RowLocks => "queue",
             Topic::Lists => "lists",
             Topic::Nodes => "nodes",
         }
@@ -114,12 +114,11 @@ pub struct Subject {
     pub width: f64,
     size: Size,
     scale: f64,
-    /// The height of a ring with its legend.
+    /// The height of a ring with its bars.
     ring_px: f64,
     /// They take the whole trace, so they are computed once.
     charts: Vec<Chart>,
     axes: Axes,
-    ring_form: Option<Form>,
     /// They are the same at every step. Empty if nothing shows them.
     notes: Vec<Note>,
     notes_place: NotesPlace,
@@ -139,20 +138,17 @@ impl Subject {
         let width = width.clamp(
             WIDTH_PX_MIN,
             match topic {
-                Topic::Panel(Kind::Queue | Kind::Lock) => 400.0,
-                // Its legend is then beside it.
-                Topic::Panel(Kind::Ring) if width >= 860.0 => 1_000.0,
-                Topic::Panel(Kind::Ring) | Topic::Logs | Topic::Nodes => 600.0,
+                Topic::Logs | Topic::Nodes | Topic::RowLocks => 600.0,
                 _ => 860.0,
             },
         );
         let scale = match topic {
-            Topic::Panel(Kind::Ring) | Topic::Charts | Topic::Nodes => SCALES.0,
+            Topic::Panel(Kind::Ring | Kind::Queue | Kind::Lock) | Topic::Charts | Topic::Nodes => SCALES.0,
             _ => ((width / PANEL_PX * 10.0).floor() / 10.0).clamp(SCALES.0, SCALES.1),
         };
         let charts = if topic == Topic::Charts { subject::charts(run) } else { Vec::new() };
-        let ring_form = if topic == Topic::Panel(Kind::Ring) { Form::of(run) } else { None };
-        let ring_px = if ring_form == Some(Form::Circle) { RING_PX.1 } else { RING_PX.0 };
+        let servers = || ring::ring_in(&run.scene(run.story().decisive)).map_or(0, |ring| ring.owners.len());
+        let ring_px = if topic == Topic::Panel(Kind::Ring) { ring::Sheet::height(width / scale, servers()) } else { 0.0 };
 
         // Beside the steps, only charts mark the notes.
         let notes = if topic == Topic::Charts { notes::of(run, false) } else { Vec::new() };
@@ -164,7 +160,6 @@ impl Subject {
             ring_px,
             axes: Axes::of(&charts, &notes),
             charts,
-            ring_form,
             notes,
             notes_place: NotesPlace::InSteps,
         }
@@ -185,22 +180,16 @@ impl Subject {
         Subject { width: subject.width + NOTES_PX, notes, notes_place: NotesPlace::Beside, ..subject }
     }
 
-    /// Gives the charts of two subjects the same axes, and their rings the same form.
+    /// Gives the charts of two subjects the same axes.
     pub(crate) fn match_with(&mut self, other: &mut Subject) {
         self.axes.widen(&other.axes);
         other.axes.widen(&self.axes);
-
-        // The table can show any placement.
-        if self.ring_form != other.ring_form {
-            self.ring_form = Some(Form::Table);
-            other.ring_form = Some(Form::Table);
-        }
     }
 
     /// The same with a ring that fits into this height, as far as it stays legible. Other subjects scroll.
     #[must_use]
     pub fn within(self, height: f64) -> Subject {
-        Subject { ring_px: ((height - TOP_PX - 1.0) / self.scale).clamp(RING_PX.0, self.ring_px), ..self }
+        Subject { ring_px: ((height - TOP_PX - 1.0) / self.scale).max(RING_PX_MIN).min(self.ring_px), ..self }
     }
 
     /// The picture of a scene, and its height.
@@ -209,13 +198,13 @@ impl Subject {
         let width = (self.width - if self.notes_place == NotesPlace::Beside { NOTES_PX } else { 0.0 }) / scale;
         let mut canvas = Canvas::new(run, language);
         let height = match topic {
-            _ if self.ring_form == Some(Form::Table) => owners::draw(&mut canvas, &mut painter.ring, width, scene),
             Topic::Panel(kind) => {
                 let large = if size == Size::Large { large_panel(&mut canvas, kind, width, scene) } else { None };
                 large.unwrap_or_else(|| panel(&mut canvas, painter, kind, (width, self.ring_px), scene))
             }
             Topic::Charts => charts::draw(&mut canvas, width, (&self.charts, &self.axes), &self.notes, scene),
             Topic::Lists => lists::draw(&mut canvas, width, scene, size),
+            Topic::RowLocks => queue::draw_rows(&mut canvas, width, scene),
             Topic::Nodes => cards::draw(&mut canvas, width, scene),
             Topic::Logs => logs::draw(&mut canvas, width, scene, size),
         };
@@ -248,7 +237,7 @@ fn large_panel(canvas: &mut Canvas, kind: Kind, width: f64, scene: &Scene) -> Op
 /// Draws a panel, and returns its height.
 fn panel(canvas: &mut Canvas, painter: &mut Painter, kind: Kind, (width, ring_px): (f64, f64), scene: &Scene) -> f64 {
     let height = match kind {
-        Kind::Queue | Kind::Lock => queue::list_height(contenders(canvas.run)),
+        Kind::Queue | Kind::Lock => queue::HEIGHT_PX - 30.0,
         Kind::Ring => ring_px,
         Kind::Shards { count } => shards::height(count, width),
         Kind::Sum => sum::HEIGHT_PX,
@@ -257,8 +246,8 @@ fn panel(canvas: &mut Canvas, painter: &mut Painter, kind: Kind, (width, ring_px
     };
     let area = Area { x: 0.0, y: 0.0, width, height };
 
-    match scene.panels.iter().find_map(|panel| if let Panel::Queue(queue) = panel { Some(queue) } else { None }) {
-        Some(queue) => queue::draw_list(canvas, area, (queue, kind), scene),
+    match queue::queue_in(scene) {
+        Some(queue) => queue::draw_large(canvas, area, (queue, kind), scene),
         None => {
             let drawing = painter.draw_in(canvas.run, canvas.language, kind, (area, 0.0), scene);
             canvas.svg = drawing.groups.concat();
@@ -266,16 +255,4 @@ fn panel(canvas: &mut Canvas, painter: &mut Painter, kind: Kind, (width, ring_px
         }
     }
     height
-}
-
-/// How many nodes ever hold or await a lock.
-fn contenders(run: &ShownRun) -> usize {
-    (0..run.topology.nodes.len() as u8).map(NodeId).filter(|node| contends(run, *node)).count()
-}
-
-fn contends(run: &ShownRun, node: NodeId) -> bool {
-    run.trace.stretches.iter().filter(|stretch| stretch.node == node).any(|stretch| {
-        let StretchKind::Condition(condition) = &stretch.what else { return false };
-        matches!(condition.kind, ConditionKind::Holds | ConditionKind::WaitsForLock)
-    })
 }

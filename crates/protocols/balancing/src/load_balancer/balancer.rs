@@ -79,6 +79,9 @@ pub struct Balancer {
     /// The keys that the last change moved. Only a ring sandbox computes them.
     #[serde(skip)]
     moves: Option<Arc<[Move]>>,
+    /// The providers' addresses depend on it.
+    #[serde(skip)]
+    pub(super) seed: u64,
 }
 
 impl Balancer {
@@ -368,7 +371,7 @@ impl Role for Balancer {
     fn start(settings: &Settings, turn: &mut Turn) -> Self {
         let indices = settings.provider_indices();
         let fleet =
-            indices.clone().map(|index| Provider::new(settings.provider_address(index), settings.weight(index)));
+            indices.clone().map(|index| Provider::new(settings.provider_address(index, turn.seed()), settings.weight(index)));
         let health = indices.map(|index| Health { member: settings.is_member_at_first(index), ..HEALTHY });
         let mut balancer = Balancer {
             settings: *settings,
@@ -380,6 +383,7 @@ impl Role for Balancer {
             earlier: None,
             picks: Picks::default(),
             moves: None,
+            seed: turn.seed(),
         };
         balancer.refresh_availability();
         balancer.snapshot_counts();

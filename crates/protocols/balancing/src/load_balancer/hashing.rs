@@ -2,12 +2,13 @@
 
 use super::settings::Settings;
 use faultline_components::balancing::{
-    Algorithm, Balancer as _, Fleet, Index, Picker, Provider, Request, Ring, algorithms::AlgorithmInput,
+    Algorithm, Balancer as _, Fleet, Index, Picker, Provider, Request, Ring, algorithms::{AlgorithmInput, Modulo},
 };
 use faultline_protocol::Values;
 use faultline_protocol::placement::{Arc, Hashing, Keys, Lookup, Placement, Points, Share};
 use faultline_protocol::setting::Settings as _;
 use faultline_sim::show::{HashRing, Owner};
+use faultline_sim::sorted::sort_by_key;
 
 pub(super) static HASHING: Hashing = Hashing {
     algorithm: "algorithm",
@@ -17,6 +18,7 @@ pub(super) static HASHING: Hashing = Hashing {
     leave: "leave",
     points,
     keys,
+    named,
     place,
 };
 
@@ -47,10 +49,17 @@ const ADDRESSES_PER_NETWORK: u32 = 256;
 fn keys(values: &Values) -> Keys {
     let settings = Settings::of(values);
     let most = if settings.one_network { ADDRESSES_PER_NETWORK } else { u32::MAX };
-    let names: Vec<String> = (0..settings.keys.min(most)).map(|key| settings.key_address(key)).collect();
+    let all = 0..settings.keys.min(most);
+    let labels = all.clone().map(|key| settings.key_label(key)).collect();
+    Keys { labels, ..named(values, all.map(|key| settings.key_address(key)).collect()) }
+}
+
+fn named(values: &Values, names: Vec<String>) -> Keys {
+    let settings = Settings::of(values);
     let picker = settings.picker();
     let positions = names.iter().map_while(|name| picker.position(name.as_bytes())).collect();
-    Keys { names, positions }
+    let hashed = names.iter().filter(|_| settings.algorithm == Algorithm::Modulo);
+    Keys { hashes: hashed.map(|name| Modulo::hash(name.as_bytes())).collect(), labels: names.clone(), names, positions }
 }
 
 fn place(values: &Values, ring: &HashRing, keys: &Keys) -> Placement {
@@ -64,12 +73,16 @@ fn place(values: &Values, ring: &HashRing, keys: &Keys) -> Placement {
         placed.shares[usize::from(*owner)].keys += 1;
     }
     let before = ring.changed.then(|| owners_of(&settings, ring, |owner| owner.was_available, keys));
+    // A full provider's keys spill over, which the arcs do not show.
+    let is_exact = ring.owners.iter().all(|owner| !owner.full);
+    let moved_millionths = before.as_ref().filter(|_| is_exact).and_then(|before| moved_millionths(before, &placed));
     let (before, table_before) = before.map_or((None, None), |before| (Some(before.owners), before.table));
     Placement {
         arcs: placed.arcs,
         shares: placed.shares,
         now: placed.owners,
         before,
+        moved_millionths,
         table: placed.table.map(|now| Lookup { now, before: table_before }),
     }
 }
@@ -80,10 +93,41 @@ struct Placed {
     shares: Vec<Share>,
     owners: Vec<Option<Index>>,
     table: Option<Vec<Index>>,
+    /// Under hash mod N, the owner for each remainder.
+    remainders: Option<Vec<Index>>,
+}
+
+/// The part of all hashes whose owner differs.
+fn moved_millionths(before: &Placed, after: &Placed) -> Option<u32> {
+    let slots = |placed: &Placed| placed.remainders.clone().or_else(|| placed.table.clone()).filter(|slots| !slots.is_empty());
+    if let Some((old, new)) = slots(before).zip(slots(after)) {
+        // The owners repeat after so many hashes.
+        let period = if old.len() == new.len() { old.len() } else { old.len() * new.len() };
+        let moved = (0..period).filter(|hash| old[hash % old.len()] != new[hash % new.len()]).count();
+        return Some((moved as u64 * 1_000_000 / period as u64) as u32);
+    }
+
+    let owner = |arcs: &[Arc], position| Some(arcs.get(arcs.partition_point(|arc| arc.until < position)).or(arcs.first())?.owner);
+    let mut ends: Vec<u64> = before.arcs.iter().chain(&after.arcs).map(|arc| arc.until).collect();
+    sort_by_key(&mut ends, |end| *end);
+    let mut start = *ends.last()?;
+    let mut moved = 0;
+    for end in ends {
+        if owner(&before.arcs, end)? != owner(&after.arcs, end)? {
+            moved += u128::from(end.wrapping_sub(start));
+        }
+        start = end;
+    }
+    Some(millionths(moved))
+}
+
+/// Of the 64-bit ring.
+fn millionths(length: u128) -> u32 {
+    ((length * 1_000_000 + (1 << 63)) >> 64) as u32
 }
 
 fn owners_of(settings: &Settings, ring: &HashRing, is_available: fn(&Owner) -> bool, keys: &Keys) -> Placed {
-    let provider = |(index, owner): (Index, &Owner)| Provider::new(settings.provider_address(index), owner.weight);
+    let provider = |(index, owner): (Index, &Owner)| Provider::new(settings.provider_address(index, ring.seed), owner.weight);
     let mut fleet = Fleet::of((0..).zip(&ring.owners).map(provider).collect());
     for (index, owner) in (0..).zip(&ring.owners) {
         fleet.set_available(index, is_available(owner));
@@ -99,7 +143,8 @@ fn owners_of(settings: &Settings, ring: &HashRing, is_available: fn(&Owner) -> b
         }
         None => (Vec::new(), vec![Share::default(); ring.owners.len()], picked(&mut picker, &fleet, keys)),
     };
-    Placed { arcs, shares, owners, table }
+    let remainders = (settings.algorithm == Algorithm::Modulo).then(|| fleet.available().map(|(index, _)| index).collect());
+    Placed { arcs, shares, owners, table, remainders }
 }
 
 fn picked(picker: &mut Picker, fleet: &Fleet, keys: &Keys) -> Vec<Option<Index>> {
@@ -126,11 +171,7 @@ fn shares(ring: &Ring, owners: usize) -> Vec<Share> {
         };
         before = point.position;
     }
-    let share = |(points, length): (u32, u128)| {
-        let millionths = ((length * 1_000_000 + (1 << 63)) >> 64) as u32;
-        Share { points, millionths, keys: 0 }
-    };
-    lengths.into_iter().map(share).collect()
+    lengths.into_iter().map(|(points, length)| Share { points, millionths: millionths(length), keys: 0 }).collect()
 }
 
 #[cfg(test)]
@@ -215,6 +256,23 @@ mod tests {
         }
     }
 
+    /// Ten thousand keys are a sample of the hash space, within about three standard deviations.
+    #[test]
+    fn the_exact_share_that_moves_is_that_of_many_keys() {
+        let mut values = Values::defaults(LoadBalancer.parameters());
+        values.set("keys", Value::Number(10_000));
+        values.set("table-size", Value::Number(251));
+        for algorithm in ["modulo", "dubbo-ring", "envoy-ring", "maglev"] {
+            values.set("algorithm", Value::Choice(algorithm));
+            for ring in [0, 3, 6].map(|removed| ring_without(Some(removed))) {
+                let placement = place(&values, &ring, &keys(&values));
+                let [exact, sampled] = [placement.moved_millionths.unwrap(), 100 * placement.moved(&ring).unwrap().keys];
+                assert!(exact.abs_diff(sampled) < 13_000, "{algorithm}: {exact} and {sampled}");
+                assert!(algorithm != "modulo" || exact == 857_142, "six of seven hashes move, not {exact}");
+            }
+        }
+    }
+
     fn ring_without(removed: Option<u8>) -> HashRing {
         let owner = |index: u8| Owner {
             node: faultline_sim::trace::NodeId(2 + index),
@@ -227,6 +285,7 @@ mod tests {
             title: faultline_text::Text::same(""),
             owners: (0..7).map(owner).collect(),
             changed: removed.is_some(),
+            seed: 1,
         }
     }
 

@@ -101,5 +101,6 @@ fn ring(node: NodeId, balancer: &Balancer, settings: &Settings) -> HashRing {
         title: say!("Key ownership, as seen by {name}", "键的归属（{name:#}的视图）"),
         owners: (0..).zip(fleet.providers()).map(owner).collect(),
         changed: earlier.is_some(),
+        seed: balancer.seed,
     }
 }

@@ -6,9 +6,11 @@ use faultline_components::balancing::algorithms::{AlgorithmInput, EnvoyRing};
 use faultline_components::balancing::{Algorithm, Balancer as _, Fleet, Index, Picker, Request};
 use faultline_protocol::prelude::*;
 
-/// The last bytes of the first keys' addresses, chosen so that xxHash spreads the keys like the hours on a clock.
-/// Their hashes all differ modulo 12, so modulo hashing also behaves as it does on average.
-const KEY_HOSTS: [u8; 12] = [148, 112, 179, 236, 123, 227, 66, 236, 13, 46, 18, 160];
+/// The first keys, chosen so that xxHash spreads them like the hours on a clock. Their hashes all differ modulo 12, so modulo
+/// hashing also behaves as it does on average.
+const KEYS: [&str; 12] = ["ann", "tia", "sid", "vic", "kat", "mia", "pam", "ema", "raj", "bea", "guy", "lyn"];
+/// Under this seed the providers have their plain addresses.
+const USUAL_SEED: u64 = 1;
 /// Chosen so that each provider's first point falls between two keys: at 1, 6, 10, 4 and 8 o'clock.
 const PROVIDER_ADDRESSES: [&str; 5] = ["10.1.1.167", "10.1.2.70", "10.1.3.127", "10.1.4.226", "10.1.5.90"];
 
@@ -47,20 +49,25 @@ impl Settings {
         }
     }
 
-    /// The text that is hashed for a key.
-    pub(super) fn key_address(&self, key: u32) -> String {
-        match KEY_HOSTS.get(key as usize) {
-            Some(host) if self.is_sandbox && !self.one_network => format!("10.0.{key}.{host}"),
-            _ => address(key, self.one_network),
-        }
+    /// A sandbox's first keys are users' names, unless addresses matter.
+    fn user(&self, key: u32) -> Option<&'static str> {
+        let has_names = self.is_sandbox && !self.one_network && self.algorithm != Algorithm::IpHash;
+        KEYS.get(key as usize).copied().filter(|_| has_names)
     }
 
-    /// The text that is hashed for a provider.
-    pub(super) fn provider_address(&self, index: Index) -> &'static str {
-        match PROVIDER_ADDRESSES.get(usize::from(index)) {
-            Some(address) if self.is_sandbox => address,
-            _ => self.name(index),
-        }
+    /// The text that is hashed for a key.
+    pub(super) fn key_address(&self, key: u32) -> String {
+        self.user(key).map_or_else(|| address(key, self.one_network), str::to_owned)
+    }
+
+    pub(super) fn key_label(&self, key: u32) -> String {
+        self.user(key).map_or_else(|| format!("#{key}"), str::to_owned)
+    }
+
+    /// The text that is hashed for a provider. On a sandbox's ring, another seed gives it another port, and so other points.
+    pub(super) fn provider_address(&self, index: Index, seed: u64) -> String {
+        let usual = PROVIDER_ADDRESSES.get(usize::from(index)).copied().filter(|_| self.is_sandbox).unwrap_or(self.name(index));
+        if self.is_ring_sandbox() && seed != USUAL_SEED { format!("{usual}:{seed}") } else { usual.to_owned() }
     }
 
     /// Consistent hashing is usually explained with servers rather than Dubbo's providers.
@@ -74,7 +81,8 @@ impl Settings {
     }
 
     pub(super) fn key_name(&self, key: u32) -> Text {
-        if self.is_sandbox { say!("key {key}", "键 {key}") } else { say!("client {key}", "客户端 {key}") }
+        let label = self.key_label(key);
+        if self.is_sandbox { say!("key {label}", "键 {label}") } else { say!("client {key}", "客户端 {key}") }
     }
 }
 

@@ -205,6 +205,10 @@ impl Probe for RedisLock {
         Some(Woken { waiter, after: None })
     }
 
+    fn is_notification(message: &Redis) -> bool {
+        matches!(message, Redis::Published { .. })
+    }
+
     fn is_down(view: &View) -> bool {
         active_primary(view).is_none()
     }

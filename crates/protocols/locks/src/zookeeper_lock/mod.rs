@@ -29,6 +29,7 @@ mod tests;
 mod words;
 
 use crate::components::locking::queue;
+use crate::components::locking::recipe::Recipe;
 use crate::components::locking::stage::Stage;
 use crate::components::locking::topology::{position, topology};
 use crate::components::locking::{self, Held, Hold, PROPERTIES, Probe, Woken, measures, parameters};
@@ -211,6 +212,10 @@ impl Probe for ZooKeeperLock {
         let watched = Self::client(view, waiter)?.recipe().watched().filter(|watched| watched.path == event.path)?;
         let is_end = event.kind == EventKind::Deleted && Self::wants(view, waiter).is_some();
         is_end.then_some(Woken { waiter, after: watched.owner })
+    }
+
+    fn is_notification(message: &<Queueing as Recipe>::Service) -> bool {
+        matches!(message, ZooKeeper::ToClient { said: ToClient::Happened { event, .. }, .. } if event.kind == EventKind::Deleted)
     }
 
     fn is_down(view: &View) -> bool {

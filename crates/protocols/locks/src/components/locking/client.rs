@@ -37,6 +37,9 @@ pub struct Client<R: Recipe> {
     /// For display only: whether the storage has rejected a write of its last hold.
     #[serde(skip)]
     is_rejected: bool,
+    /// For display only: how often it has been refused during this wait.
+    #[serde(skip)]
+    refusals: u32,
 }
 
 impl<R: Recipe> Client<R> {
@@ -61,6 +64,10 @@ impl<R: Recipe> Client<R> {
     /// The stage to display: a retry counts as waiting, so that polling does not change the client's card.
     pub(crate) fn displayed_stage(&self) -> Stage {
         if self.has_waited && self.stage == Stage::Asking { Stage::Waiting } else { self.stage }
+    }
+
+    pub(super) fn refusals(&self) -> u32 {
+        self.refusals
     }
 
     pub(super) fn is_hung(&self) -> bool {
@@ -112,6 +119,7 @@ impl<R: Recipe> Client<R> {
     fn acquire(&mut self, turn: &mut Turn<R>) {
         self.hold.number += 1;
         self.is_rejected = false;
+        self.refusals = 0;
         self.stage = Stage::Asking;
         self.recipe.acquire(self.hold, turn);
     }
@@ -122,6 +130,10 @@ impl<R: Recipe> Client<R> {
     }
 
     fn on_progress(&mut self, progress: Progress, turn: &mut Turn<R>) {
+        if matches!((progress, self.stage), (Progress::Refused | Progress::Queued(_), Stage::Asking)) {
+            self.refusals += 1;
+        }
+
         match (progress, self.stage) {
             (Progress::Granted(until), Stage::Asking) if self.load.counter.is_some() => {
                 self.stage = Stage::Drawing(until);
@@ -304,6 +316,7 @@ impl<R: Recipe> Role for Client<R> {
             has_waited: false,
             is_hung: false,
             is_rejected: false,
+            refusals: 0,
         };
         client.think(client.load.begins_after, turn);
         client

@@ -128,6 +128,11 @@ pub trait Probe: Sized + 'static {
         None
     }
 
+    /// Whether a message tells a waiter that the lock may be free.
+    fn is_notification(_message: &<Self::Recipe as Recipe>::Service) -> bool {
+        false
+    }
+
     /// Whether the lock service is unavailable.
     fn is_down(view: &View) -> bool;
     /// The expiry of the lease that a message requests, given its arrival time and the server's start time. Not needed

@@ -12,6 +12,8 @@ use faultline_sim::trace::{EventIndex, Stretch, StretchKind, Trace};
 
 /// The number of recent writes shown.
 const WRITES_SHOWN: usize = 8;
+/// A follower notifies its clients this many latencies after a release, at the latest.
+const NOTIFYING_LATENCIES: u64 = 3;
 
 /// An entry in a server-side queue.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -77,6 +79,11 @@ pub fn panel<P: Probe>(context: &EventContext, length: Option<Span>) -> Panel {
     let held = P::held(view);
     let of = |hold: Hold| P::client(view, hold.client).filter(|client| client.hold() == hold);
     let fencing_token = |hold| of(hold).and_then(Client::fencing_token);
+    let waiters = waiters::<P>(context, view, past, &entries, held.map(|held| held.hold));
+    let overtaken = |holder: NodeId| {
+        let asked = past.wait_before_hold(holder);
+        waiters.iter().filter(|waiter| waiter.node != holder && waiter.since.is_some_and(|since| Some(since) < asked)).count()
+    };
     let lock = match held {
         Some(held) => LockState::Held(Holder {
             node: held.hold.client,
@@ -85,12 +92,12 @@ pub fn panel<P: Probe>(context: &EventContext, length: Option<Span>) -> Panel {
             fencing_token: fencing_token(held.hold),
             lease: held.left.map(|left| lease(past.now(), left, length)),
             renewals: of(held.hold).map_or(0, |client| client.recipe().renewals()),
+            overtaken: overtaken(held.hold.client) as u32,
             entry: entry_of(held.hold),
         }),
         None if P::is_down(view) => LockState::Unknown,
         None => LockState::Free,
     };
-    let holder = held.map(|held| held.hold);
     let granted = P::granted(view);
     let mistaken = |client| P::belief(view, client).filter(|hold| !granted.contains(hold));
     let mut stale_holders: Vec<StaleHolder> = clients::<P>(view)
@@ -105,7 +112,8 @@ pub fn panel<P: Probe>(context: &EventContext, length: Option<Span>) -> Panel {
         title: Text::new("The lock", "锁"),
         lock,
         stale_holders,
-        waiters: waiters::<P>(context, view, past, &entries, holder),
+        release: past.release::<P>(context.topology.base_latency, &waiters, held.map(|held| held.hold.client)),
+        waiters,
         grants: P::grants(view),
         writes: past.writes::<P::Recipe>(),
     })
@@ -124,6 +132,7 @@ fn waiters<P: Probe>(
     entries: &[Entry],
     holder: Option<Hold>,
 ) -> Vec<Waiter> {
+    let refusals = |node| P::client(view, node).map_or(0, Client::refusals);
     let mut waiters = Vec::new();
     let mut wanting: Vec<(Instant, NodeId)> = clients::<P>(view)
         .into_iter()
@@ -137,7 +146,7 @@ fn waiters<P: Probe>(
         let waits_on = wants.map_or(WaitsOn::Nothing, |_| P::waits_on(context, node));
         listed.extend(wants.map(|_| node));
         let since = wants.map(|(since, _)| *since);
-        waiters.push(Waiter { node, since, waits_on, entry: Some(entry.name.clone()) });
+        waiters.push(Waiter { node, since, waits_on, refusals: refusals(node), entry: Some(entry.name.clone()) });
     }
     wanting.retain(|(_, client)| !listed.contains(client));
     sort_by_key(&mut wanting, |waiting| *waiting);
@@ -145,6 +154,7 @@ fn waiters<P: Probe>(
         node,
         since: Some(since),
         waits_on: P::waits_on(context, node),
+        refusals: refusals(node),
         entry: None,
     }));
     waiters
@@ -186,6 +196,39 @@ impl<'a> TracePrefix<'a> {
             from = Some(stretch.from);
         }
         from.map_or(self.now(), |event| self.trace.event(event).at)
+    }
+
+    /// When a holder began to wait for its lock.
+    fn wait_before_hold(self, holder: NodeId) -> Option<Instant> {
+        let (hold, _) = self.begun(ConditionKind::Holds).rfind(|(stretch, _)| stretch.node == holder)?;
+        Some(TracePrefix { event: hold.from, ..self }.since(holder, ConditionKind::WaitsForLock))
+    }
+
+    /// The latest release with the clients that it has woken, unless somebody has come since.
+    fn release<P: Probe>(self, latency: Span, waiters: &[Waiter], holder: Option<NodeId>) -> Option<Release> {
+        let ends = self.begun(ConditionKind::Holds).filter_map(|(hold, _)| Some((hold.to?, hold.node)));
+        let (event, node) = ends.filter(|(event, _)| *event <= self.event).max()?;
+        let at = self.trace.event(event).at;
+        if waiters.iter().any(|waiter| waiter.since > Some(at)) {
+            return None;
+        }
+
+        let deadline = at + latency.times(NOTIFYING_LATENCIES);
+        let events = (event..=self.event).take_while(|event| self.trace.event(*event).at <= deadline);
+        let mut woken = Vec::new();
+        for step in events.flat_map(|event| self.trace.steps_of(event)) {
+            let StepKind::Send(message) = step.kind else { continue };
+            let message = self.trace.message(message);
+            let to = message.name.to;
+            if let Some(Message::<P::Recipe>::Service(said)) = message.payload.get()
+                && P::is_notification(said)
+                && (holder == Some(to) || waiters.iter().any(|waiter| waiter.node == to))
+                && !woken.contains(&to)
+            {
+                woken.push(to);
+            }
+        }
+        (!woken.is_empty()).then_some(Release { node, woken })
     }
 
     /// The latest writes that reached the storage, oldest first.

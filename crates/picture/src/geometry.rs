@@ -3,8 +3,6 @@
 use crate::flow::{Area, Point};
 use std::ops::{Add, Mul, Sub};
 
-pub(super) const ORIGIN: Point = Point { x: 0.0, y: 0.0 };
-
 impl Add for Point {
     type Output = Point;
     fn add(self, other: Point) -> Point {
@@ -27,8 +25,10 @@ impl Mul<f64> for Point {
 }
 
 impl Point {
+    pub(crate) const ORIGIN: Point = Point { x: 0.0, y: 0.0 };
+
     /// The unit vector at an angle, clockwise from the top.
-    pub(super) fn on_dial(angle: f64) -> Point {
+    pub(crate) fn on_dial(angle: f64) -> Point {
         Point { x: angle.sin(), y: -angle.cos() }
     }
 
@@ -36,46 +36,46 @@ impl Point {
         self.dot(self).sqrt()
     }
 
-    pub(super) fn dot(self, other: Point) -> f64 {
+    pub(crate) fn dot(self, other: Point) -> f64 {
         self.x * other.x + self.y * other.y
     }
 
-    pub(super) fn unit(self) -> Point {
+    pub(crate) fn unit(self) -> Point {
         self * self.length().max(f64::EPSILON).recip()
     }
 
     /// The unit vector that points to its left.
-    pub(super) fn normal(self) -> Point {
+    pub(crate) fn normal(self) -> Point {
         Point { x: self.y, y: -self.x }.unit()
     }
 
-    pub(super) fn towards(self, other: Point, share: f64) -> Point {
+    pub(crate) fn towards(self, other: Point, share: f64) -> Point {
         self + (other - self) * share
     }
 
-    pub(super) fn pair(self) -> (f64, f64) {
+    pub(crate) fn pair(self) -> (f64, f64) {
         (self.x, self.y)
     }
 }
 
 impl Area {
-    pub(super) fn around(centre: Point, (width, height): (f64, f64)) -> Area {
+    pub(crate) fn around(centre: Point, (width, height): (f64, f64)) -> Area {
         Area { x: centre.x - width / 2.0, y: centre.y - height / 2.0, width, height }
     }
 
-    pub(super) fn middle(&self) -> Point {
+    pub(crate) fn middle(&self) -> Point {
         Point { x: self.x + self.width / 2.0, y: self.y + self.height / 2.0 }
     }
 
-    pub(super) fn grown(&self, margin: f64) -> Area {
+    pub(crate) fn grown(&self, margin: f64) -> Area {
         Area::around(self.middle(), (self.width + 2.0 * margin, self.height + 2.0 * margin))
     }
 
-    pub(super) fn has(&self, Point { x, y }: Point) -> bool {
+    pub(crate) fn has(&self, Point { x, y }: Point) -> bool {
         (self.x..=self.x + self.width).contains(&x) && (self.y..=self.y + self.height).contains(&y)
     }
 
-    pub(super) fn moved(&self, by: Point) -> Area {
+    pub(crate) fn moved(&self, by: Point) -> Area {
         Area { x: self.x + by.x, y: self.y + by.y, ..*self }
     }
 
@@ -88,18 +88,18 @@ impl Area {
         })
     }
 
-    pub(super) fn is_crossed_by(&self, line: [Point; 2]) -> bool {
+    pub(crate) fn is_crossed_by(&self, line: [Point; 2]) -> bool {
         let (enters, leaves) = self.passage(line);
         enters < leaves
     }
 
     /// The middle of the part of a line from this area to another that is outside both.
-    pub(super) fn gap_to(&self, other: &Area, line: [Point; 2]) -> Point {
+    pub(crate) fn gap_to(&self, other: &Area, line: [Point; 2]) -> Point {
         line[0].towards(line[1], f64::midpoint(self.passage(line).1, other.passage(line).0))
     }
 
     /// The shortest move that takes it clear of another.
-    pub(super) fn escape_from(&self, other: &Area) -> Point {
+    pub(crate) fn escape_from(&self, other: &Area) -> Point {
         let apart = self.middle() - other.middle();
         let overlap = |distance: f64, lengths: f64| (lengths / 2.0 - distance.abs() + 1.0).copysign(distance);
         let [x, y] = [overlap(apart.x, self.width + other.width), overlap(apart.y, self.height + other.height)];
@@ -107,7 +107,7 @@ impl Area {
     }
 
     /// The centre nearest to `centre` at which something of this size is inside.
-    pub(super) fn confine(&self, centre: Point, (width, height): (f64, f64)) -> Point {
+    pub(crate) fn confine(&self, centre: Point, (width, height): (f64, f64)) -> Point {
         Point {
             x: centre.x.max(self.x + width / 2.0).min(self.x + self.width - width / 2.0),
             y: centre.y.max(self.y + height / 2.0).min(self.y + self.height - height / 2.0),

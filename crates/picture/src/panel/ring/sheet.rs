@@ -1,0 +1,149 @@
+//! Arranges the parts of the picture in an area: a headline above the ring and its bars, or above the buckets.
+
+use super::super::canvas::{Canvas, Headline};
+use super::bars::{self, Bars};
+use super::buckets::Buckets;
+use super::marks::{DISC_PX, Server};
+use super::{Circle, Lookup, Placed, words};
+use crate::flow::{Area, Point};
+use crate::svg::Style;
+use faultline_sim::trace::NodeId;
+
+const MARGIN_PX: f64 = 8.0;
+const WIDTH_PX_MAX: f64 = 720.0;
+/// The headline with its second line and without it, and the least height of a picture that has that line.
+const HEADLINE_PX: (f64, f64) = (52.0, 32.0);
+const TWO_LINES_PX_MIN: f64 = 230.0;
+/// From this width on, the bars are beside a large ring.
+const WIDE_PX: f64 = 520.0;
+/// The usual side of a ring's square, in a wide picture and in a narrow one, and the least that is legible.
+const RING_PX: (f64, f64) = (284.0, 244.0);
+const RING_PX_MIN: f64 = 150.0;
+const BARS_PX_MIN: f64 = 140.0;
+
+pub(crate) struct Sheet {
+    headline: Area,
+    form: Form,
+    /// The owners that are shown, by their index.
+    shown: Vec<usize>,
+    /// The centre of each one's disc, and their radius. The caller draws them, because in Live they are nodes.
+    pub discs: Vec<(usize, Point)>,
+    pub disc_px: f64,
+}
+
+enum Form {
+    Ring(Circle, Bars),
+    Buckets(Buckets),
+}
+
+fn bars_px(servers: usize) -> f64 {
+    bars::LABEL_PX + servers as f64 * bars::PITCH_PX
+}
+
+impl Sheet {
+    /// The height at which a picture of this width has a large ring, and room for so many servers.
+    pub fn height(width: f64, servers: usize) -> f64 {
+        let body = if width >= WIDE_PX { RING_PX.0.max(bars_px(servers)) } else { RING_PX.1 + bars_px(servers) };
+        HEADLINE_PX.0 + body + MARGIN_PX
+    }
+
+    /// It shows the members, those that have just left, and the servers in `stopped`.
+    pub fn of(area: Area, placed: Placed, stopped: &[NodeId]) -> Sheet {
+        let owners = &placed.ring.owners;
+        let is_shown = |index: &usize| {
+            let owner = &owners[*index];
+            owner.available || owner.was_available || stopped.contains(&owner.node)
+        };
+        let shown: Vec<usize> = (0..owners.len()).filter(is_shown).collect();
+
+        let area = Area::around(area.middle(), ((area.width - 2.0 * MARGIN_PX).min(WIDTH_PX_MAX), area.height));
+        let headline = Area { height: if area.height >= TWO_LINES_PX_MIN { HEADLINE_PX.0 } else { HEADLINE_PX.1 }, ..area };
+        let body = Area { y: area.y + headline.height, height: area.height - headline.height - MARGIN_PX / 2.0, ..area };
+        if placed.placement.arcs.is_empty() {
+            let buckets = Buckets::of(body, &shown);
+            return Sheet { headline, discs: buckets.discs(), disc_px: buckets.disc_px(), shown, form: Form::Buckets(buckets) };
+        }
+
+        // The ring keeps its place while servers come and go.
+        let [square, rest] = divide(body, bars_px(owners.len()));
+        let circle = Circle::fit(square);
+        let bars = Bars::of(rest, shown.len());
+        let on_ring = circle.servers(placed);
+        let disc = |(row, index): (usize, &usize)| {
+            on_ring.iter().find(|(own, _)| own == index).copied().unwrap_or((*index, bars.disc(row)))
+        };
+        let discs = shown.iter().enumerate().map(disc).collect();
+        Sheet { headline, discs, disc_px: bars.disc_px(), shown, form: Form::Ring(circle, bars) }
+    }
+
+    /// Whether its discs have their full size, and its ring is not tiny.
+    pub fn is_legible(&self) -> bool {
+        let is_tiny = matches!(self.form, Form::Ring(circle, _) if circle.side() < RING_PX_MIN);
+        self.disc_px >= DISC_PX && !is_tiny
+    }
+
+    /// All but the keys and the discs. A key that the reader has typed takes the headline.
+    pub fn draw(&self, canvas: &mut Canvas, placed: Placed, typed: Option<&Lookup>) {
+        let (headline, line) = match typed {
+            Some(lookup) => words::of_lookup(canvas, placed.ring, lookup),
+            None => words::of_placement(canvas, placed),
+        };
+        canvas.headline(self.headline, &headline);
+        if self.headline.height >= HEADLINE_PX.0 {
+            let point = (self.headline.middle().x, self.headline.y + 43.0);
+            canvas.say(Style { class: "key middle", size: 13.0 }, point, &line, self.headline.width);
+        }
+
+        match &self.form {
+            Form::Buckets(buckets) => buckets.draw(canvas, placed),
+            Form::Ring(circle, bars) => {
+                circle.draw_band(&mut canvas.svg, placed);
+                if typed.is_none() {
+                    circle.draw_balance(canvas, placed);
+                }
+                bars.draw(canvas, placed, &self.shown);
+                for (row, (index, _)) in self.discs.iter().enumerate().filter(|(row, (_, at))| *at != bars.disc(*row)) {
+                    bars.draw_disc(canvas, row, Server::of(placed.ring, *index));
+                }
+            }
+        }
+    }
+
+    /// Each of a few keys with its centre, and its chip around the origin.
+    pub fn keys(&self, canvas: &mut Canvas, placed: Placed) -> Vec<(usize, Point, String)> {
+        match &self.form {
+            Form::Ring(circle, _) => circle.keys(placed),
+            Form::Buckets(buckets) => buckets.keys(canvas, placed),
+        }
+    }
+
+    pub fn has_ring(&self) -> bool {
+        matches!(self.form, Form::Ring(..))
+    }
+
+    pub fn draw_lookup(&self, canvas: &mut Canvas, placed: Placed, lookup: &Lookup) {
+        if !lookup.is_typed {
+            let (Headline { strong, rest: [rest, _], .. }, _) = words::of_lookup(canvas, placed.ring, lookup);
+            canvas.description.push([strong, rest].map(|text| text.in_language(canvas.language).to_owned()).join(" "));
+        }
+        match &self.form {
+            Form::Ring(circle, _) => circle.draw_lookup(&mut canvas.svg, placed, lookup),
+            Form::Buckets(buckets) => buckets.draw_lookup(canvas, placed, lookup),
+        }
+    }
+}
+
+/// The ring's square and the bars' room: one above the other or side by side, whichever gives the larger ring.
+fn divide(body: Area, bars_px: f64) -> [Area; 2] {
+    let gap = if body.width >= WIDE_PX { 36.0 } else { 10.0 };
+    let above = body.width.min(body.height - bars_px);
+    let beside = body.height.min(body.width - gap - BARS_PX_MIN.max(0.36 * body.width)).max(1.0);
+    if above > beside {
+        let rest = Area { y: body.y + above, height: bars_px, ..body };
+        return [Area { height: above, ..body }, Area::around(rest.middle(), (body.width.min(360.0), bars_px))];
+    }
+
+    let width = (body.width - beside - gap).min(320.0);
+    let x = body.middle().x - (beside + gap + width) / 2.0;
+    [Area { x, width: beside, ..body }, Area { x: x + beside + gap, width, ..body }]
+}
