@@ -4,6 +4,8 @@
 mod command;
 #[path = "command_line/counterexamples.rs"]
 mod counterexamples;
+#[path = "command_line/essays.rs"]
+mod essays;
 #[path = "command_line/exit_codes.rs"]
 mod exit_codes;
 #[path = "command_line/figures.rs"]

@@ -25,6 +25,7 @@ fn pages() -> Vec<(PathBuf, String)> {
         "docs/internals",
         "docs/internals/decisions",
         "crates",
+        "examples",
         "tests",
         "tests/vectors",
     ];

@@ -652,7 +652,8 @@ impl Definition for Lease {
         let lock =
             server.leaseholder.as_ref().map_or(LockState::Free, |leaseholder| LockState::Held(holder(leaseholder)));
         let waits_on = WaitsOn::Subscription { until: None };
-        let waiter = |node: &NodeId| Waiter { node: *node, since: None, refusals: 0, waits_on: waits_on.clone(), entry: None };
+        let waiter =
+            |node: &NodeId| Waiter { node: *node, since: None, refusals: 0, waits_on: waits_on.clone(), entry: None };
         vec![Panel::Queue(Queue::of(Text::new("The lock", "锁"), lock, server.queue.iter().map(waiter).collect()))]
     }
 }

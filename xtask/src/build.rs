@@ -43,7 +43,7 @@ pub fn assemble_release(edition: Edition) -> Outcome {
 pub fn assemble_development(folder: &Path) -> Outcome {
     bundle::stage(Edition::Development, folder)?;
     finish::finish(folder, Edition::Development)?;
-    finish::write_manual(folder)
+    finish::write_manual(folder, None)
 }
 
 pub fn package() -> Outcome {

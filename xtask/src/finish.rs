@@ -33,7 +33,7 @@ pub fn trunk_hook() -> Outcome {
         builds::compile(&[Build::SiteTools, Build::Renderer])?;
         finish(&staging, Edition::Development)?;
         page_cache::write_pages(&staging)?;
-        return write_manual(&staging);
+        return write_manual(&staging, Some(Program::Faultline));
     }
 
     build::install_tools();
@@ -75,11 +75,16 @@ pub fn finish(staging: &Path, edition: Edition) -> Outcome {
     say("Writing the chapters, the scenarios' pages and preview cards, and the single-file page");
     let folders = [staging, &target().join("cards"), &split::unsplit_folder()];
     run(Program::Publish.command().args(folders).args(options))?;
-    write_manual(staging)
+    write_manual(staging, Some(Program::OptimisedFaultline))
 }
 
-pub fn write_manual(site: &Path) -> Outcome {
-    run(Program::Manual.command().arg(root()).arg(site).args(source::url()?))
+/// The essays' figures need a `renderer`.
+pub fn write_manual(site: &Path, renderer: Option<Program>) -> Outcome {
+    let mut manual = Program::Manual.command();
+    if let Some(renderer) = renderer {
+        manual.arg("--figures").arg(renderer.path());
+    }
+    run(manual.arg(root()).arg(site).args(source::url()?))
 }
 
 /// The markup goes in a `.txt` file, because a blog's generator would make a page of any other.

@@ -16,13 +16,14 @@ use std::time::Instant;
 const PORT_PREFERRED: u16 = 8080;
 /// Each build replaces this folder of `target/`, so it must not have the name of a Cargo profile.
 const SITE_FOLDER: &str = "served-site";
-const WATCHED: [&str; 10] = [
+const WATCHED: [&str; 11] = [
     "src",
     "crates",
     "static",
     "index.html",
     "Cargo.toml",
     "docs",
+    "examples",
     "README.md",
     "README.zh-CN.md",
     "CHANGELOG.md",

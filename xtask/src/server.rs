@@ -84,9 +84,11 @@ impl Server {
         Ok(())
     }
 
-    /// Starts to serve the static pages, and gives the front page its first frame. The command line must be up to date.
+    /// Starts to serve the static pages, and gives the front page its first frame and the essays their figures. The command
+    /// line must be up to date.
     pub fn enable_rendering(&self) -> Outcome {
         run(&mut self.site.render_command("index"))?;
+        crate::finish::write_manual(&self.site.folder, Some(self.site.renderer))?;
         if let Some(build) = &mut *self.site.build.write().unwrap_or_else(PoisonError::into_inner) {
             build.can_render = true;
         }

@@ -7,9 +7,10 @@
 //! - `chapter`, `name`, `question`, `answer` (all or none): the stop has these of its own, and leads to this chapter.
 //! - `short`: the answer in two or three sentences, with its key terms between `**`.
 //! - `sandbox` (optional): the ID of a sandbox, if its tries are about the question.
-//! - `figure`: a link to the run that answers the question, with the method that the answer recommends. A method that
-//!   it warns against appears only as the red half of a pair.
-//! - `designs`, instead of `figure`: links to designs of the shop, which are drawn side by side.
+//! - `figures`: links to the runs that answer the question, with the method that the answer recommends. A method that
+//!   it warns against appears only with its fix. The list is empty if the stop's table says it all.
+//! - `designs`, instead of `figures`: links to designs of the shop, which are drawn side by side.
+//! - `essay` (optional): the name of a file in `examples/` about its subject.
 //! - `point` (optional): further things to know, each with a `text` and optionally a `scenario`.
 //! - `table` (optional): alternatives, with `title`, `words`, `columns`, `results` and `row` (`name`, `run`, `cells`).
 //!   `results` names the measures and properties that the site computes for each row's run. The chapter shows the table
@@ -42,7 +43,7 @@ pub fn compile(tree: &Tree) -> Result<String> {
 
 fn stop(tree: &Tree, node: Node) -> Result<String> {
     let own_keys = if node.optional("chapter").is_some() { &OWN_KEYS[..] } else { &[] };
-    node.with_keys(&[&["id", "short", "sandbox", "figure", "designs", "point", "table"], own_keys].concat())?;
+    node.with_keys(&[&["id", "short", "sandbox", "figures", "designs", "essay", "point", "table"], own_keys].concat())?;
 
     let chapter = node.get("chapter").or_else(|_| node.get("id"))?;
     if !tree.chapters().any(|(id, _)| chapter.string() == Some(id)) {
@@ -56,8 +57,9 @@ fn stop(tree: &Tree, node: Node) -> Result<String> {
     let sandbox = option(node.optional("sandbox"), Node::literal)?;
     let figure = match node.optional("designs") {
         Some(designs) => format!("Figure::Designs(&[{}])", list(designs.items()?, Node::literal)?),
-        None => format!("Figure::Run({})", tree.link(node.get("figure")?)?),
+        None => format!("Figure::Runs(&[{}])", list(node.get("figures")?.items()?, |link| tree.link(link))?),
     };
+    let essay = option(node.optional("essay"), Node::literal)?;
     let points = list(node.items_of("point")?, |point| {
         let text = point.with_keys(&["text", "scenario"])?.get("text")?.text()?;
         Ok(format!(
@@ -69,7 +71,7 @@ fn stop(tree: &Tree, node: Node) -> Result<String> {
     let [id, chapter] = [node.get("id")?.literal()?, chapter.literal()?];
     Ok(format!(
         "Stop {{ id: {id}, chapter: {chapter}, own: {own}, short: {short}, sandbox: {sandbox}, figure: {figure}, \
-         points: &[{points}], tables: &[{tables}] }}"
+         essay: {essay}, points: &[{points}], tables: &[{tables}] }}"
     ))
 }
 

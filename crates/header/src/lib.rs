@@ -70,7 +70,7 @@ pub static WAYS: [(Entry, Text); 3] = [
 ];
 
 /// The front page's tools, and what each is for.
-pub static TOOLS: [(Entry, Text); 5] = [
+pub static TOOLS: [(Entry, Text); 7] = [
     (
         PLAYGROUND,
         Text::new(
@@ -81,6 +81,20 @@ pub static TOOLS: [(Entry, Text); 5] = [
     (SQL, Text::new("Can your SQL transactions deadlock?", "你的 SQL 事务会死锁吗？")),
     (HISTORY, Text::new("Is your Jepsen log linearizable?", "Jepsen 日志是否满足线性一致性？")),
     (COURSE, Text::new("Puzzles and graded exercises.", "故障挑战和自动判题的练习。")),
+    (
+        Entry {
+            name: Text::new("Consistent hashing", "一致性哈希"),
+            target: Target::Page("manual/examples/consistent-hashing"),
+        },
+        Text::new("An essay with figures to play, and its source.", "带可交互图的文章，附源文件。"),
+    ),
+    (
+        Entry {
+            name: Text::new("Distributed locks", "分布式锁"),
+            target: Target::Page("manual/examples/distributed-locks"),
+        },
+        Text::new("Another, from SETNX to ZooKeeper.", "另一篇，从 SETNX 讲到 ZooKeeper。"),
+    ),
     (MANUAL, Text::new("Embedding, the command line and CI.", "嵌入、命令行和 CI。")),
 ];
 

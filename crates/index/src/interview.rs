@@ -26,6 +26,8 @@ pub struct Stop {
     /// The ID of a sandbox whose tries are about its question.
     pub sandbox: Option<&'static str>,
     pub figure: Figure,
+    /// The name of a file in `examples/` that explains its subject.
+    pub essay: Option<&'static str>,
     pub points: &'static [Point],
     pub tables: &'static [Table],
 }
@@ -39,8 +41,8 @@ pub struct Answer {
 
 /// What answers a stop's question, with the method that its answer recommends.
 pub enum Figure {
-    /// A link.
-    Run(&'static str),
+    /// Links, each of which is a picture. There are none if the stop's table is its figure.
+    Runs(&'static [&'static str]),
     /// Links to designs of the shop, which are drawn side by side.
     Designs(&'static [&'static str]),
 }

@@ -1,8 +1,8 @@
 //! The shape around what a node holds, in Live and in a subject. It says the node's role.
 
 use crate::colour::{filled, stroked};
-use crate::flow::{Area, Point};
 use crate::flow::cards::Badge;
+use crate::flow::{Area, Point};
 use crate::path::Path;
 use crate::svg::{self, Style};
 use faultline_figure::ownership::Colour;

@@ -92,7 +92,9 @@ fn button(parts: &Parts, id: String, (name, message): (Text, Option<Message>), t
 }
 
 fn key_field(parts: &Parts, index: usize, name: &Text, first: &str) -> Html {
-    let oninput = parts.link.callback(|event: InputEvent| Message::LookUp(event.target_unchecked_into::<HtmlInputElement>().value()));
+    let oninput = parts
+        .link
+        .callback(|event: InputEvent| Message::LookUp(event.target_unchecked_into::<HtmlInputElement>().value()));
     html! {
         <label class="key">
             <span>{ parts.app.text(name) }</span>

@@ -1,6 +1,7 @@
 //! The document around an article: the head, the top bar and the navigation.
 
 use crate::Outcome;
+use crate::figures::SOURCE;
 use crate::links::Links;
 use crate::markdown::Article;
 use crate::navigation::Navigation;
@@ -66,11 +67,22 @@ pub fn document(links: &Links, article: &Article, navigation: &Navigation, asset
                 link rel="stylesheet" href=(links.in_site("manual.css"));
                 // It applies the reader's theme.
                 script src=(links.in_site("chapter/first.js")) {}
+                @if links.page.is_essay() { script src=(links.in_site("fault-line.js")) defer {} }
             }
             body {
                 (header(links))
                 div.page.manual {
-                    main { a.to-contents.small href={ "#" (CONTENTS) } { (say("Contents", "目录")) } (PreEscaped(&article.html)) }
+                    main.essay[links.page.is_essay()] {
+                        a.to-contents.small href={ "#" (CONTENTS) } { (say("Contents", "目录")) }
+                        (PreEscaped(&article.html))
+                        @if links.page.is_essay() {
+                            p {
+                                a.button href=(SOURCE) download=[links.page.file.rsplit('/').next()] {
+                                    (say("Download this essay's Markdown", "下载本文的 Markdown"))
+                                }
+                            }
+                        }
+                    }
                     (contents(links, article, navigation))
                 }
             }

@@ -27,6 +27,14 @@ impl<'a> Page<'a> {
         names.into_iter().filter(|name| !name.is_empty()).flat_map(|name| [name, "/"]).collect()
     }
 
+    pub fn language(&self) -> &'static str {
+        if self.is_chinese { "zh" } else { "en" }
+    }
+
+    pub fn is_essay(&self) -> bool {
+        self.file.starts_with(crate::figures::EXAMPLES)
+    }
+
     /// The README in its language.
     pub fn readme(&self) -> &'static str {
         if self.is_chinese { README_CHINESE } else { README }

@@ -1,5 +1,6 @@
-//! `manual <repository> <site> [<source URL>]` renders the README, the changelog, `CONTRIBUTING.md` and `docs/` into
-//! `<site>/manual/`. It also writes the language's reference for programs to read: `llms.txt` and `faultline.pyi`.
+//! `manual [--figures <faultline>] <repository> <site> [<source URL>]` renders the README, the changelog, `CONTRIBUTING.md`,
+//! `docs/` and `examples/` into `<site>/manual/`. Without the command line, an essay shows its figures' source.
+//! It also writes the language's reference for programs to read: `llms.txt` and `faultline.pyi`.
 //!
 //! The README is the manual's first page, and its tables of pages are the navigation. A scenario link in a code span,
 //! such as `1/2pc-all-yes`, opens the run.
@@ -9,6 +10,7 @@
 //!
 //! A link to a source file is the source URL followed by the file's path.
 
+mod figures;
 mod layout;
 mod links;
 mod markdown;
@@ -28,18 +30,24 @@ type Outcome<T = ()> = Result<T, String>;
 
 const FOLDER: &str = "manual";
 /// The files and folders of the repository that make up the manual.
-const SOURCES: [&str; 5] = [links::README, links::README_CHINESE, "CHANGELOG.md", "CONTRIBUTING.md", "docs"];
+const SOURCES: [&str; 6] =
+    [links::README, links::README_CHINESE, "CHANGELOG.md", "CONTRIBUTING.md", "docs", figures::EXAMPLES];
 
 fn main() -> ExitCode {
-    let outcome = match &env::args().skip(1).collect::<Vec<_>>()[..] {
-        [repository, site] => write(repository.as_ref(), site.as_ref(), None),
-        [repository, site, source] => write(repository.as_ref(), site.as_ref(), Some(source)),
-        _ => Err("Usage: manual <repository> <site> [<source URL>]".to_owned()),
+    let arguments: Vec<String> = env::args().skip(1).collect();
+    let (faultline, arguments) = match &arguments[..] {
+        [option, faultline, rest @ ..] if option == "--figures" => (Some(Path::new(faultline)), rest),
+        all => (None, all),
+    };
+    let outcome = match arguments {
+        [repository, site] => write(repository.as_ref(), site.as_ref(), None, faultline),
+        [repository, site, source] => write(repository.as_ref(), site.as_ref(), Some(source), faultline),
+        _ => Err("Usage: manual [--figures <faultline>] <repository> <site> [<source URL>]".to_owned()),
     };
     outcome.inspect_err(|message| eprintln!("manual: {message}")).map_or(ExitCode::FAILURE, |()| ExitCode::SUCCESS)
 }
 
-fn write(repository: &Path, site: &Path, source: Option<&str>) -> Outcome {
+fn write(repository: &Path, site: &Path, source: Option<&str>, faultline: Option<&Path>) -> Outcome {
     let files = SOURCES.iter().map(|name| files_in(repository, name)).collect::<Outcome<Vec<_>>>()?.concat();
     let index = site.join("index.html");
     let front_page = fs::read_to_string(&index).map_err(|error| failed(&index, &error))?;
@@ -62,10 +70,23 @@ fn write(repository: &Path, site: &Path, source: Option<&str>) -> Outcome {
             )?;
             continue;
         };
+        let folder = format!("{FOLDER}/{}", page.folder());
+        let markdown = read(file)?;
+        let mut figures = Vec::new();
+        if page.is_essay() {
+            save(&format!("{folder}{}", figures::SOURCE), markdown.as_bytes())?;
+            if let Some(faultline) = faultline {
+                figures = figures::of(faultline, &repository.join(file), page.language())?;
+            }
+        }
+        for figure in &figures {
+            save(&format!("{folder}{}", figure.file), figure.svg.as_bytes())?;
+        }
+
         let links = Links { page: &page, files: &files, source };
         let navigation = Navigation::of(&read(page.readme())?);
-        let document = layout::document(&links, &markdown::render(&read(file)?, &links), &navigation, &assets);
-        save(&format!("{FOLDER}/{}index.html", page.folder()), document.0.as_bytes())?;
+        let document = layout::document(&links, &markdown::render(&markdown, &links, &figures), &navigation, &assets);
+        save(&format!("{folder}index.html"), document.0.as_bytes())?;
     }
     let pages = plain::PAGES.iter().map(|page| read(page)).collect::<Outcome<Vec<_>>>()?;
     save("llms.txt", plain::reference(&pages).as_bytes())?;

@@ -1,8 +1,9 @@
 //! A page's Markdown as HTML, with the links and anchors of the site.
 
+use crate::figures::{BLOCK, Figure};
 use crate::links::Links;
 use maud::html;
-use pulldown_cmark::{Alignment, Event, HeadingLevel, Options, Parser, Tag, TagEnd};
+use pulldown_cmark::{Alignment, CodeBlockKind, Event, HeadingLevel, Options, Parser, Tag, TagEnd};
 
 pub struct Article {
     pub html: String,
@@ -27,14 +28,28 @@ pub fn text_until(events: &[Event], end: TagEnd) -> String {
         .collect()
 }
 
-pub fn render(markdown: &str, links: &Links) -> Article {
+pub fn render(markdown: &str, links: &Links, figures: &[Figure]) -> Article {
     let events = parse(markdown);
+    let mut figures = figures.iter();
+    let mut is_in_figure = false;
     let mut output = Vec::new();
-    let mut headings = Vec::new();
+    let mut headings: Vec<Heading> = Vec::new();
     // Within a link: whether it is kept, or has become plain text.
     let mut link: Option<bool> = None;
     let raw = |html: &str| Event::Html(html.to_owned().into());
     for (index, event) in events.iter().cloned().enumerate() {
+        if let Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(info))) = &event
+            && **info == *BLOCK
+            && let Some(figure) = figures.next()
+        {
+            output.push(raw(&figure.html(links, headings.last().map_or("", |heading| &heading.text)).0));
+            is_in_figure = true;
+        }
+        if is_in_figure {
+            is_in_figure = event != Event::End(TagEnd::CodeBlock);
+            continue;
+        }
+
         match event {
             Event::Start(Tag::Heading { level, classes, attrs, .. }) => {
                 let text = text_until(&events[index..], TagEnd::Heading(level));
@@ -105,7 +120,7 @@ mod tests {
     fn rendered(file: &str, markdown: &str, source: Option<&str>) -> String {
         let files =
             ["README.md", "docs/guide/tour.md", "docs/guide/tour.zh.md", "docs/pictures/a.png"].map(str::to_owned);
-        render(markdown, &Links { page: &Page::of(file).unwrap(), files: &files, source }).html
+        render(markdown, &Links { page: &Page::of(file).unwrap(), files: &files, source }, &[]).html
     }
 
     #[test]

@@ -26,6 +26,8 @@ const CARVE_OUT: &str = "[carve-out ";
 const BORROWED: &str = "[borrowed]";
 /// An empty section, which asks for a chunk for each protocol with all that its sandboxes need.
 const SANDBOXES: &str = "[sandboxes]";
+/// Starts a section like `[sandboxes of locks/]`: later modules that the sandboxes of the protocols in such folders need.
+const SANDBOXES_OF: &str = "[sandboxes of ";
 
 #[derive(Default)]
 pub struct Boundaries {
@@ -36,6 +38,7 @@ pub struct Boundaries {
     extensions: BTreeMap<String, Vec<String>>,
     language_extensions: Vec<String>,
     carve_outs: BTreeMap<String, Vec<String>>,
+    of_sandboxes: BTreeMap<String, Vec<String>>,
     pub has_borrowed: bool,
     pub has_sandboxes: bool,
 }
@@ -57,6 +60,10 @@ impl Boundaries {
             }
             if let Some(carve_out) = line.strip_prefix(CARVE_OUT).and_then(|rest| rest.strip_suffix(']')) {
                 section = Some(boundaries.carve_outs.entry(carve_out.to_owned()).or_default());
+                continue;
+            }
+            if let Some(folder) = line.strip_prefix(SANDBOXES_OF).and_then(|rest| rest.strip_suffix(']')) {
+                section = Some(boundaries.of_sandboxes.entry(folder.to_owned()).or_default());
                 continue;
             }
             match (line, &mut section) {
@@ -91,6 +98,11 @@ impl Boundaries {
     /// Whether no initial load needs this function.
     pub fn is_later(&self, name: &str) -> bool {
         longest(&self.later, name) > longest(&self.linked, name)
+    }
+
+    /// Whether the sandboxes of the protocol in this folder need a function that others do without.
+    pub fn is_of_sandboxes(&self, name: &str, folder: &str) -> bool {
+        self.of_sandboxes.iter().any(|(start, paths)| folder.starts_with(start) && longest(paths, name) > 0)
     }
 
     /// The feature whose modules contain this function.
@@ -177,6 +189,13 @@ mod tests {
         let names = ["a::go", "a::b::go", "a::c::go", "d::go"];
         assert_eq!(names.map(|name| boundaries.feature(name)), [Some("one"), Some("two"), None, None]);
         assert_eq!(names.map(|name| boundaries.is_later(name)), [true, true, true, false]);
+    }
+
+    #[test]
+    fn a_later_module_may_be_needed_by_the_sandboxes_of_some_protocols() {
+        let boundaries = Boundaries::parse("[later]\na\n[sandboxes of locks/]\na::queue\n").expect("a valid list");
+        let cases = [("a::queue::draw", "locks/lease"), ("a::queue::draw", "consensus/raft"), ("a::go", "locks/lease")];
+        assert_eq!(cases.map(|(name, folder)| boundaries.is_of_sandboxes(name, folder)), [true, false, false]);
     }
 
     #[test]

@@ -16,8 +16,9 @@ use faultline_text::{Text, say};
 
 /// Those of the top level.
 pub const KEYS: [&str; 9] = ["hide", "grid", "zone", "controls", "try", "beside", "warm-up", "outage", "traffic"];
-const TRY_KEYS: [&str; 12] =
-    ["kind", "name", "set", "beside", "repeat", "step", "ends", "about", "focus", "result", "fails", "shows"];
+const TRY_KEYS: [&str; 13] = [
+    "kind", "name", "set", "beside", "repeat", "step", "ends", "about", "focus", "decisive", "result", "fails", "shows",
+];
 const STEP_KEYS: [&str; 10] = ["wait", "say", "for", "do", "crash", "restart", "pause", "partition", "then", "inject"];
 const ITEMS_MAX: usize = 64;
 
@@ -86,7 +87,9 @@ impl<'a> Reader<'a> {
                 choices.extend(offered.iter().map(|(_, value)| vec![(*key, *value)]));
             }
         }
-        for parameter in protocol.parameters().iter().filter(|it| all.buttons().any(|button| button.adds == Some(it.key))) {
+        for parameter in
+            protocol.parameters().iter().filter(|it| all.buttons().any(|button| button.adds == Some(it.key)))
+        {
             if let ParameterKind::Number { maximum, .. } = parameter.kind {
                 choices.push(vec![(parameter.key, Value::Number(maximum))]);
             }
@@ -294,6 +297,9 @@ impl<'a> Reader<'a> {
                 result: entry.text_of("result")?,
                 property,
                 focus: entry.get("focus").map(|node| self.node(node)).transpose()?,
+                decisive: entry
+                    .get("decisive")
+                    .map_or(Ok(Vec::new()), |names| names.each(|name| self.message(name)))?,
                 fails: entry.get("fails").map(|ids| ids.each(|id| self.property(id))).transpose()?,
                 shows: entry.words_of("shows")?,
             });
@@ -352,9 +358,13 @@ impl<'a> Reader<'a> {
 
     /// A time such as `3s`, or a message such as `p1:yes:c`.
     fn wait(&mut self, entry: &'a Entry) -> Read<'a, Wait> {
+        if entry.str()?.contains(':') { self.message(entry).map(Wait::Message) } else { entry.span().map(Wait::For) }
+    }
+
+    fn message(&mut self, entry: &'a Entry) -> Read<'a, [String; 3]> {
         match entry.str()?.split(':').collect::<Vec<_>>()[..] {
-            [from, kind, to] => Ok(Wait::Message([self.named(entry, from), kind.to_owned(), self.named(entry, to)])),
-            _ => entry.span().map(Wait::For),
+            [from, kind, to] => Ok([self.named(entry, from), kind.to_owned(), self.named(entry, to)]),
+            _ => Err((entry, Text::new("expected a message such as `p1:yes:c`", "应为一条消息，如 `p1:yes:c`"))),
         }
     }
 }

@@ -211,10 +211,8 @@ impl Controls<'_> {
 
     fn tool(&self, control: &Control) -> Option<Tool> {
         let name = self.run.expand_mentions(&control.name);
-        let choice = |button: &Button| Choice {
-            name: self.run.expand_mentions(&button.name),
-            input: self.command(button),
-        };
+        let choice =
+            |button: &Button| Choice { name: self.run.expand_mentions(&button.name), input: self.command(button) };
         match &control.kind {
             ControlKind::Button(alternatives) => {
                 let possible = alternatives.iter().map(choice).find(|choice| choice.input.is_some());
@@ -283,7 +281,8 @@ impl Controls<'_> {
 
         let mut values = values.clone();
         values.set(key, more);
-        let is_possible = protocol.conflict(&values).is_none() && operation_in(*protocol, &protocol.topology(&values), operation).is_some();
+        let is_possible = protocol.conflict(&values).is_none()
+            && operation_in(*protocol, &protocol.topology(&values), operation).is_some();
         is_possible.then(|| Input::Add(key, more, operation.to_owned()))
     }
 

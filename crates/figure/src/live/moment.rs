@@ -28,6 +28,25 @@ pub struct Flight {
     /// When it is delivered or lost, unless that is after the end of the run.
     pub ends: Option<Instant>,
     pub loss: Option<Loss>,
+    /// It has arrived, and stays in the picture because it explains a try's result.
+    pub is_kept: bool,
+}
+
+impl Flight {
+    /// The latest message of this name that has been delivered by an event.
+    pub(super) fn kept(run: &ShownRun, name: &[String; 3], event: EventIndex) -> Option<Flight> {
+        let (trace, topology) = (&run.trace, &run.topology);
+        let message = (0..=event).rev().find_map(|event| {
+            let StepKind::Deliver(message) = trace.event(event).kind else { return None };
+            let own = trace.message(message).name;
+            ([topology.name(own.from), own.kind, topology.name(own.to)] == *name).then_some(message)
+        })?;
+
+        let sent = Observer::default().moment(run, trace.event_of(trace.message(message).sent));
+        let mut flight = sent.flights.into_iter().find(|flight| flight.message == message)?;
+        flight.label.is_routine = false;
+        Some(Flight { ends: None, loss: None, is_kept: true, ..flight })
+    }
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -153,5 +172,6 @@ fn flight(run: &ShownRun, event: EventIndex, message: MessageIndex, label: Optio
         sent: steps[*sent as usize].at,
         ends: end.map(|end| end.at),
         loss: end.and_then(|end| if let StepKind::Lose(_, loss) = end.kind { Some(loss) } else { None }),
+        is_kept: false,
     }
 }

@@ -1,5 +1,6 @@
 //! How a try ends: the state of its property, or the peak of its measure.
 
+use super::Flight;
 use super::status::violations;
 use crate::ShownRun;
 use crate::composition::{Try, TryKind};
@@ -28,6 +29,8 @@ pub struct Outcome {
     /// The property that fails: the try's own, or one that a fix leaves violated.
     pub failure: Option<&'static Property>,
     pub focus: Option<NodeId>,
+    /// The messages that explain it.
+    pub decisive: Vec<Flight>,
     /// Whether that is what the try's author has seen, as far as the try says.
     pub is_as_recorded: bool,
 }
@@ -74,6 +77,7 @@ impl Outcome {
             headline,
             failure,
             is_as_recorded,
+            decisive: script.decisive.iter().filter_map(|name| Flight::kept(run, name, event)).collect(),
             focus: script.focus.as_ref().and_then(|id| run.topology.named(id)),
         })
     }

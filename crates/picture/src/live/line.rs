@@ -18,7 +18,7 @@ use faultline_sim::trace::NodeId;
 const DETAIL: usize = 1;
 const STORE_PX: f64 = 172.0;
 /// Above a store, for the messages to it.
-const STORE_GAP_PX: f64 = 10.0;
+const STORE_GAP_PX: f64 = 24.0;
 /// From this width on, a store is beside the clients.
 const BESIDE_PX_MIN: f64 = 760.0;
 /// The items of the tiles and of the states come after those of the clients' nodes.
@@ -124,7 +124,11 @@ pub(super) fn sprites(source: &Source, line: &Line, sheet: &Sheet, has_clients: 
         let id = place.node.map_or(ITEMS + index as u32, |node| node.0.into());
         items.push(Sprite::new(Key::Item(id), sheet.tile(index).middle(), &sheet.draw_tile(&mut canvas, place)));
         if has_clients && place.node.is_some() {
-            items.push(Sprite::new(Key::Item(2 * ITEMS + id), sheet.client(index), &sheet.draw_state(&mut canvas, place)));
+            items.push(Sprite::new(
+                Key::Item(2 * ITEMS + id),
+                sheet.client(index),
+                &sheet.draw_state(&mut canvas, place),
+            ));
         }
     }
 

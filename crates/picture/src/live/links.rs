@@ -57,15 +57,15 @@ pub(super) fn highlights(source: &Source) -> Vec<Sprite> {
         let name = source.run.trace.message(flight.message).name;
         let link @ [one, other] = between(name.from, name.to);
         let colour = source.colour_of(flight.message);
-        if colour.is_none() || is_cut(source, name.from, name.to) || sprites.iter().any(|it| it.key == Key::Link(link))
-        {
+        let is_plain = colour.is_none() && !flight.is_kept;
+        if is_plain || is_cut(source, name.from, name.to) || sprites.iter().any(|it| it.key == Key::Link(link)) {
             continue;
         }
 
         let mut path = Path::default();
         source.routes.between(one, other).draw(&mut path);
         let mut text = String::new();
-        svg::path(&mut text, &stroked("stem link", colour), path);
+        svg::path(&mut text, &stroked(if flight.is_kept { "stem link decisive" } else { "stem link" }, colour), path);
         sprites.push(Sprite::new(Key::Link(link), Point::ORIGIN, &text));
     }
     sprites

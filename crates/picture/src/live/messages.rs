@@ -199,6 +199,7 @@ impl Packet {
         let is_in_inbox = scene.nodes.get(name.to.index()).is_some_and(|node| node.status == Status::Paused);
         let is_receiver_down = scene.nodes.get(name.to.index()).is_some_and(|node| node.status == Status::Down);
         let (stops_at, lost_at) = match flight.loss {
+            _ if flight.is_kept => (WAITS_AT, None),
             Some(Loss::Dropped) => (WAITS_AT, Some(0.0)),
             Some(Loss::Partitioned) if wall.is_some() => (wall.unwrap_or(WAITS_AT), wall),
             _ if is_late && (wall.is_some() || !is_in_inbox) => (wall.unwrap_or(WAITS_AT), None),

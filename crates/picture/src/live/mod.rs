@@ -8,9 +8,9 @@
 mod chart;
 mod countdown;
 pub mod figure;
-mod line;
 mod grid;
 mod layout;
+mod line;
 mod links;
 mod markup;
 mod messages;
@@ -153,6 +153,7 @@ pub struct Stage {
     origins: Origins,
     /// The node that a try's outcome is about.
     outcome: Option<(NodeId, Grade)>,
+    decisive: Vec<Flight>,
     layout: Layout,
     /// The nodes that have no place.
     hidden: Vec<NodeId>,
@@ -278,6 +279,7 @@ impl Stage {
             reading,
             origins: Origins::default(),
             outcome: None,
+            decisive: Vec::new(),
             routes: Routes::new(&layout, field),
             layout,
             hidden,
@@ -287,10 +289,17 @@ impl Stage {
         }
     }
 
-    /// Marks the node that a try's outcome is about in the next shots. Returns whether that changes them.
+    /// Marks the node that a try's outcome is about in the next shots, and keeps its decisive messages. Returns whether that
+    /// changes them.
     pub fn mark(&mut self, outcome: Option<&Outcome>) -> bool {
         let marked = outcome.and_then(|outcome| Some((outcome.focus?, outcome.grade)));
-        std::mem::replace(&mut self.outcome, marked) != marked
+        let decisive = outcome.map_or(&[][..], |outcome| &outcome.decisive);
+        if self.outcome == marked && self.decisive == decisive {
+            return false;
+        }
+        self.outcome = marked;
+        self.decisive = decisive.to_vec();
+        true
     }
 
     /// Shows where a key that the reader has typed belongs. Returns whether that changes the next shots.
@@ -311,7 +320,8 @@ impl Stage {
         let hidden = hidden_in(run, scene, self.outcome.map(|(node, _)| node));
         if hidden != self.hidden {
             let size = (self.size.0 * self.zoom, self.size.1 * self.zoom);
-            *self = Stage { outcome: self.outcome, ..Stage::without(Some(hidden), run, size, self.language) };
+            let decisive = std::mem::take(&mut self.decisive);
+            *self = Stage { outcome: self.outcome, decisive, ..Stage::without(Some(hidden), run, size, self.language) };
         }
         let placed = self.subject.follow(run, scene);
         let is_own_stage = placed.is_some();
@@ -321,7 +331,8 @@ impl Stage {
         }
 
         let all_flights = &moment.flights;
-        let visible = (is_own_stage || !self.hidden.is_empty()).then(|| self.visible(run, moment));
+        let visible =
+            (is_own_stage || !self.hidden.is_empty() || !self.decisive.is_empty()).then(|| self.visible(run, moment));
         let moment = visible.as_ref().unwrap_or(moment);
         let flights = moment.flights.iter().map(|flight| run.trace.message(flight.message).name);
         let busy: Vec<Link> = flights.map(|name| links::between(name.from, name.to)).collect();
@@ -362,7 +373,9 @@ impl Stage {
         // Links at rest would cross a ring, or the clients of a queue.
         let is_band = |node: &NodeId| matches!(layout.slots[node.index()].shape, Shape::Band { .. });
         let mut shown = system.links.clone();
-        shown.retain(|link| !is_own_stage || link.iter().any(is_band) || busy.contains(link) || !moment.partitions.is_empty());
+        shown.retain(|link| {
+            !is_own_stage || link.iter().any(is_band) || busy.contains(link) || !moment.partitions.is_empty()
+        });
         shown.retain(|link| link.iter().all(|end| layout.slots[end.index()].is_placed()));
 
         let mut ground = self.subject.draw(&source);
@@ -377,7 +390,8 @@ impl Stage {
         for id in (0..layout.slots.len() as u8).map(NodeId).filter(|id| layout.slots[id.index()].is_placed()) {
             let part = self.subject.part_of(id);
             let is_queued = matches!(part, Some(Part::Queued(_)));
-            let mut contents = system.contents(scene, id, Detail::ALL[if is_queued { Detail::ALL.len() - 1 } else { layout.detail }]);
+            let mut contents =
+                system.contents(scene, id, Detail::ALL[if is_queued { Detail::ALL.len() - 1 } else { layout.detail }]);
             if matches!(layout.slots[id.index()].shape, Shape::Card(_)) {
                 self.origins.colour(&source, id, &mut contents);
             }
@@ -385,7 +399,9 @@ impl Stage {
             let node = node::draw(&source, id, &contents, part, before.next());
             shot.nodes.push(node.sprite.clone());
             shot.obstacles.extend(&node.obstacles);
-            shot.dials.extend(Dial::of(&source, id).filter(|_| !is_queued || scene.nodes[id.index()].status == Status::Paused));
+            shot.dials.extend(
+                Dial::of(&source, id).filter(|_| !is_queued || scene.nodes[id.index()].status == Status::Paused),
+            );
             shot.leases.extend(Lease::of(&source, id, &contents));
             queues.extend(queue::draw(&source, id, &contents));
             self.nodes.push(node);
@@ -399,10 +415,16 @@ impl Stage {
     }
 
     /// Without the messages of nodes that have no place. A queue also does without heartbeats, which would hide who is woken.
+    /// A try's decisive messages replace all others.
     fn visible(&self, run: &ShownRun, moment: &Moment) -> Moment {
         let slots = self.layout.slots.iter().zip((0..=u8::MAX).map(NodeId));
         let unplaced: Vec<NodeId> = slots.filter(|(slot, _)| !slot.is_placed()).map(|(_, node)| node).collect();
-        let mut visible = moment.without(run, &unplaced);
+        let mut all = moment.clone();
+        if !self.decisive.is_empty() {
+            all.flights.clone_from(&self.decisive);
+        }
+
+        let mut visible = all.without(run, &unplaced);
         if matches!(self.subject, Subject::Queue(_)) {
             visible.flights.retain(|flight| !flight.label.is_routine);
         }

@@ -79,7 +79,8 @@ impl Ring {
         let mut slots = vec![Slot::UNPLACED; run.topology.nodes.len()];
         for (index, node) in others.iter().enumerate() {
             let middle = edge.middle() + pitch * (index as f64 - (others.len() as f64 - 1.0) / 2.0);
-            let shape = if scene.cards.get(node.index()).is_some_and(|it| it.icon == Icon::Client) { CLIENT } else { CARD };
+            let shape =
+                if scene.cards.get(node.index()).is_some_and(|it| it.icon == Icon::Client) { CLIENT } else { CARD };
             slots[node.index()] = Slot { centre: middle - shape.extent().middle(), shape };
         }
 
@@ -99,7 +100,8 @@ impl Ring {
     /// The nodes' places in a scene. While the balancer is down, they stay where they were.
     pub fn follow(&mut self, run: &ShownRun, scene: &Scene) -> Layout {
         if let Some(ring) = ring_in(scene) {
-            let stopped: Vec<NodeId> = ring.owners.iter().map(|it| it.node).filter(|it| has_stopped(scene, *it)).collect();
+            let stopped: Vec<NodeId> =
+                ring.owners.iter().map(|it| it.node).filter(|it| has_stopped(scene, *it)).collect();
             let is_known = self.sheet.as_ref().is_some_and(|(known, own, _)| known == ring && *own == stopped);
             if !is_known && let Some(placed) = self.cache.place(run, ring) {
                 let sheet = Sheet::of(self.area, placed, &stopped);
@@ -135,7 +137,9 @@ impl Ring {
 
     pub fn draw(&mut self, source: &Source) -> Vec<Sprite> {
         let Source { run, scene, language, .. } = *source;
-        let Some((ring, _, sheet)) = self.sheet.as_ref().filter(|_| ring_in(scene).is_some()) else { return Vec::new() };
+        let Some((ring, _, sheet)) = self.sheet.as_ref().filter(|_| ring_in(scene).is_some()) else {
+            return Vec::new();
+        };
         let Some(placed) = self.cache.place(run, ring) else { return Vec::new() };
 
         // A new key has a new sprite, so that its walk starts again.
@@ -145,21 +149,24 @@ impl Ring {
             Sprite::of(Key::Item(id | 1 << 31), Point::ORIGIN, Markup::group(&format!("<g>{}</g>", canvas.svg)))
         };
 
-        let mut sprites = self.still.get_or_insert_with(|| {
-            let typed = Lookup::typed(run, ring, self.typed.trim());
-            let mut canvas = Canvas::new(run, language);
-            sheet.draw(&mut canvas, placed, typed.as_ref());
-            let description = Some(canvas.description.join(", ").into());
-            let mut sprites = vec![Sprite { description, ..Sprite::new(Key::Subject, Point::ORIGIN, &canvas.svg) }];
+        let mut sprites = self
+            .still
+            .get_or_insert_with(|| {
+                let typed = Lookup::typed(run, ring, self.typed.trim());
+                let mut canvas = Canvas::new(run, language);
+                sheet.draw(&mut canvas, placed, typed.as_ref());
+                let description = Some(canvas.description.join(", ").into());
+                let mut sprites = vec![Sprite { description, ..Sprite::new(Key::Subject, Point::ORIGIN, &canvas.svg) }];
 
-            if typed.is_none() || !sheet.has_ring() {
-                let keys = sheet.keys(&mut canvas, placed).into_iter();
-                sprites.extend(keys.map(|(key, at, chip)| Sprite::new(Key::Item(key as u32), at, &chip)));
-            }
-            let id = self.typed.bytes().fold(0u32, |id, byte| id.wrapping_mul(31).wrapping_add(byte.into()));
-            sprites.extend(typed.map(|lookup| overlay(&lookup, id)));
-            sprites
-        }).clone();
+                if typed.is_none() || !sheet.has_ring() {
+                    let keys = sheet.keys(&mut canvas, placed).into_iter();
+                    sprites.extend(keys.map(|(key, at, chip)| Sprite::new(Key::Item(key as u32), at, &chip)));
+                }
+                let id = self.typed.bytes().fold(0u32, |id, byte| id.wrapping_mul(31).wrapping_add(byte.into()));
+                sprites.extend(typed.map(|lookup| overlay(&lookup, id)));
+                sprites
+            })
+            .clone();
 
         let mut flights = source.flights.iter().rev();
         let request = flights.find_map(|flight| Lookup::of_message(run, placed, flight.message));

@@ -48,7 +48,12 @@ pub(super) enum Part {
 
 impl Subject {
     /// The subject in a picture of this size, and the room that it leaves to the nodes.
-    pub fn of(run: &ShownRun, (system, scene): (&System, &Scene), (width, height): (f64, f64), hidden: &[NodeId]) -> (Subject, Area) {
+    pub fn of(
+        run: &ShownRun,
+        (system, scene): (&System, &Scene),
+        (width, height): (f64, f64),
+        hidden: &[NodeId],
+    ) -> (Subject, Area) {
         let whole = Area { x: 0.0, y: 0.0, width, height };
         let clients = system.icons.iter().filter(|icon| **icon == Icon::Client).count();
         let kind = Kind::of(run);

@@ -72,7 +72,9 @@ impl<'a> Canvas<'a> {
 
         // The two parts meet at one point, so that a font's own widths cannot part them.
         let x = area.middle().x + (strong_px - self.width(small, rest).min(room)) / 2.0;
-        for (style, x, text, room) in [(large, x - GAP_PX / 2.0, strong, strong_px), (small, x + GAP_PX / 2.0, rest, room)] {
+        for (style, x, text, room) in
+            [(large, x - GAP_PX / 2.0, strong, strong_px), (small, x + GAP_PX / 2.0, rest, room)]
+        {
             if *text != Text::NONE {
                 self.say(style, (x, area.y + 24.0), text, room);
             }

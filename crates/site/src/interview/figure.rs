@@ -1,4 +1,4 @@
-//! A stop's figure: the picture of a run, or designs of the shop.
+//! A stop's figure: the pictures of runs, or designs of the shop.
 
 use super::architecture;
 use crate::document::Document;
@@ -15,11 +15,8 @@ use faultline_shop::Design;
 use faultline_text::Text;
 use maud::{Markup, html};
 
-const WIDE: &str = "figure.svg";
-const SMALL: &str = "figure.small.svg";
-
 pub(super) enum Drawing {
-    Run(Box<(Link, ShownRun)>),
+    Runs(Vec<(Link, ShownRun)>),
     Designs(Vec<Design>),
 }
 
@@ -29,26 +26,30 @@ impl Drawing {
             Figure::Designs(links) => {
                 Ok(Drawing::Designs(links.iter().map(|it| Design::read(it)).collect::<Read<_>>()?))
             }
-            Figure::Run(written) => {
-                let mut link = Link::read(written, catalogue)?.unframed();
-                let run = ShownRun::of(link.scenario.clone());
-                link.picture.get_or_insert_with(|| suited_to(&run));
-                Ok(Drawing::Run(Box::new((link, run))))
+            Figure::Runs(links) => {
+                let mut runs = Vec::new();
+                for written in *links {
+                    let mut link = Link::read(written, catalogue)?.unframed();
+                    let run = ShownRun::of(link.scenario.clone());
+                    link.picture.get_or_insert_with(|| suited_to(&run));
+                    runs.push((link, run));
+                }
+                Ok(Drawing::Runs(runs))
             }
         }
     }
 
     /// For a wide screen and for a phone: each one's path in the site, and its text.
     pub fn images(&self, document: &Document) -> Result<Vec<(String, String)>, Failure> {
-        let Drawing::Run(drawn) = self else { return Ok(Vec::new()) };
-        let (link, run) = &**drawn;
-        let link = Link { language: Some(document.edition.language), ..link.clone() };
+        let Drawing::Runs(runs) = self else { return Ok(Vec::new()) };
+        let unusable = |why| Failure::Input(format!("{}: {why}", document.folder));
 
         let mut images = Vec::new();
-        for (form, name) in [(Form::Picture, WIDE), (Form::Small, SMALL)] {
-            let image =
-                svg::export(run, &link, form).map_err(|why| Failure::Input(format!("{}: {why}", document.folder)))?;
-            images.push((document.file(name), image));
+        for (index, (link, run)) in runs.iter().enumerate() {
+            let link = Link { language: Some(document.edition.language), ..link.clone() };
+            for (form, name) in [Form::Picture, Form::Small].into_iter().zip(file_names(index)) {
+                images.push((document.file(&name), svg::export(run, &link, form).map_err(unusable)?));
+            }
         }
         Ok(images)
     }
@@ -57,13 +58,22 @@ impl Drawing {
         html! {
             @match self {
                 Drawing::Designs(designs) => div.designs { @for design in designs { (architecture::html(design, document)) } },
-                Drawing::Run(drawn) => a.figure href=(document.address(&drawn.0.to_string())) {
-                    picture {
-                        source media="(max-width: 44.99em)" srcset=(SMALL);
-                        img src=(WIDE) loading="lazy" alt=(document.edition.words(question));
+                Drawing::Runs(runs) => @for (index, (link, _)) in runs.iter().enumerate() {
+                    @let [wide, small] = file_names(index);
+                    a.figure href=(document.address(&link.to_string())) {
+                        picture {
+                            source media="(max-width: 44.99em)" srcset=(small);
+                            img src=(wide) loading="lazy" alt=(document.edition.words(question));
+                        }
                     }
                 },
             }
         }
     }
+}
+
+/// Of a run's images for a wide screen and for a phone.
+fn file_names(index: usize) -> [String; 2] {
+    let stem = if index == 0 { "figure".to_owned() } else { format!("figure-{}", index + 1) };
+    [format!("{stem}.svg"), format!("{stem}.small.svg")]
 }

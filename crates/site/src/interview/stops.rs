@@ -26,7 +26,7 @@ pub(super) struct Lesson {
     pub question: &'static Text,
     answer: &'static Text,
     pub drawing: Drawing,
-    alternatives: Vec<Alternatives>,
+    pub alternatives: Vec<Alternatives>,
 }
 
 fn chapter_of(stop: &Stop) -> Option<&'static Chapter> {
@@ -147,6 +147,9 @@ impl Lesson {
         html! {
             p.tools.ways-on {
                 a.button href={ (href(self.chapter, document)) "?stop=" (self.stop.id) } { (edition.say("Read the chapter", "看专题讲解")) }
+                @if let Some(essay) = self.stop.essay {
+                    a.button href=(document.href(&format!("manual/examples/{essay}"))) { (edition.say("Read the essay", "读图解文章")) }
+                }
                 a.button.scripted href={ (cards) "/" (self.stop.id) } { (edition.words(&say!("{count} flashcards", "{count} 张闪卡"))) }
                 @if self.stop.sandbox.is_some() { a.button id="next" href=(next) { (edition.words(&name)) } }
             }

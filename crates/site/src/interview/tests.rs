@@ -51,11 +51,17 @@ fn every_fundamental_has_its_stop_in_order() {
 fn figure_text(lesson: &Lesson, document: &Document) -> String {
     let markup = match &lesson.drawing {
         figure::Drawing::Designs(_) => lesson.drawing.html(lesson.question, document).into_string(),
-        figure::Drawing::Run(drawn) => Export::of_shown(&drawn.1, &drawn.0).unwrap().write(Form::Picture).unwrap(),
+        figure::Drawing::Runs(runs) if runs.is_empty() => {
+            lesson.alternatives.iter().map(|table| table.html(document).into_string()).collect()
+        }
+        figure::Drawing::Runs(runs) => {
+            let pictures =
+                runs.iter().map(|(link, run)| Export::of_shown(run, link).unwrap().write(Form::Picture).unwrap());
+            pictures.map(|svg| svg.rsplit("</style>").next().unwrap().to_owned()).collect()
+        }
     };
-    let drawn = markup.rsplit("</style>").next().unwrap();
     let texts: Vec<&str> =
-        drawn.split('<').filter_map(|tag| Some(tag.split_once('>')?.1)).filter(|it| !it.is_empty()).collect();
+        markup.split('<').filter_map(|tag| Some(tag.split_once('>')?.1)).filter(|it| !it.is_empty()).collect();
     texts.join(" ")
 }
 
@@ -82,6 +88,26 @@ fn every_figure_shows_what_its_answer_says() {
         }
         if !absent.is_empty() && text.contains(absent) {
             problems.push(format!("{id} has “{absent}”: {text}"));
+        }
+    }
+    assert!(problems.is_empty(), "{problems:#?}");
+}
+
+#[test]
+fn no_figure_is_taller_than_a_laptops_screen_or_headed_by_a_list_of_settings() {
+    let built = Built::new("heights");
+    let shell = Shell::read(KNOWN, &built.0).unwrap();
+    let mut problems = Vec::new();
+    for (index, edition) in (0..STOPS.len()).flat_map(|index| EDITIONS.map(|edition| (index, edition))) {
+        let document = Document { folder: INTERVIEW_FOLDER.to_owned(), edition, shell: &shell, base: None };
+        let images = Lesson::of(index, KNOWN).unwrap().drawing.images(&document).unwrap();
+        for (path, svg) in images.iter().filter(|(path, _)| !path.ends_with(".small.svg")) {
+            let picture = roxmltree::Document::parse(svg).unwrap();
+            let height: f64 = picture.root_element().attribute("height").unwrap().parse().unwrap();
+            let mut texts = picture.descendants().filter_map(|node| node.text());
+            if height > 800.0 || texts.any(|text| text.starts_with("Before: ") && text.contains("; ")) {
+                problems.push(format!("{}, {path}: {height} px", STOPS[index].id));
+            }
         }
     }
     assert!(problems.is_empty(), "{problems:#?}");

@@ -22,10 +22,11 @@ pub fn needs<'a>(
         return BTreeMap::new();
     }
 
-    let is_boundary = |name: &str| boundaries.is_later(name) || names::is_of_scenarios(name);
-    let common = graph.main_module(|name| is_boundary(name) || names::protocol(name).is_some());
     let mut needs = BTreeMap::new();
     for (folder, entry_points) in entry_points.iter().filter(|(folder, _)| !folder.starts_with(names::PROGRAMS)) {
+        let is_later = |name: &str| boundaries.is_later(name) && !boundaries.is_of_sandboxes(name, folder);
+        let is_boundary = |name: &str| is_later(name) || names::is_of_scenarios(name);
+        let common = graph.main_module(|name| is_boundary(name) || names::protocol(name).is_some());
         let own = graph.reach(entry_points.iter().copied().chain(vtable(graph, entry_points)), is_boundary);
         let beyond_main = own.union(&common).filter(|symbol| !main_module.contains(symbol));
         needs.insert(folder.as_str(), beyond_main.copied().collect());

@@ -9,7 +9,7 @@ use faultline_protocol::card::{Icon, literal};
 use faultline_scenario::run::Scene;
 use faultline_sim::payload::Subject;
 use faultline_sim::recorder::Status;
-use faultline_sim::show::{Holder, Lease, LockState, Queue, Row, Waiter, WaitsOn};
+use faultline_sim::show::{Holder, Lease, LockState, Queue, Release, Row, Waiter, WaitsOn};
 use faultline_sim::trace::NodeId;
 use faultline_text::{Text, say};
 
@@ -104,7 +104,10 @@ impl Line {
     pub(super) fn of_row(row: &Row) -> Line {
         let place = |Subject(order): Subject, role| {
             let name = say!("order {order}", "订单 {order}");
-            Place { entry: Some(name.clone()), ..Place::of(name, Some(Colour::nth(order.saturating_sub(1) as usize)), role) }
+            Place {
+                entry: Some(name.clone()),
+                ..Place::of(name, Some(Colour::nth(order.saturating_sub(1) as usize)), role)
+            }
         };
         let holder = row.locked_by.map(|order| place(order, Role::Holder));
         let places = holder.into_iter().chain(row.waiting.iter().map(|order| place(*order, Role::Waiter))).collect();
@@ -129,8 +132,17 @@ impl Line {
 impl Reader<'_> {
     fn place(&self, node: NodeId, role: Role) -> Place {
         let colour = self.clients.iter().position(|client| *client == node).filter(|_| self.clients.len() > 1);
-        let is_woken = self.queue.release.as_ref().is_some_and(|release| release.woken.contains(&node));
-        Place { node: Some(node), is_woken, ..Place::of(self.run.topology.display_name(node), colour.map(Colour::nth), role) }
+        let is_woken = self.release().is_some_and(|release| release.woken.contains(&node));
+        Place {
+            node: Some(node),
+            is_woken,
+            ..Place::of(self.run.topology.display_name(node), colour.map(Colour::nth), role)
+        }
+    }
+
+    /// A client that has lost the lock without knowing matters more than who was woken.
+    fn release(&self) -> Option<&Release> {
+        self.queue.release.as_ref().filter(|_| self.queue.stale_holders.is_empty())
     }
 
     fn is_down(&self, node: NodeId) -> bool {
@@ -144,21 +156,26 @@ impl Reader<'_> {
     fn places(&self) -> Vec<Place> {
         let mut places = Vec::new();
         if let Some(release) = self.queue.release.as_ref().filter(|_| self.is_ordered) {
-            places.push(Place { entry: Some(Text::new("deleted", "已删除")), ..self.place(release.node, Role::Former) });
+            places
+                .push(Place {
+                    entry: Some(Text::new("deleted", "已删除")), ..self.place(release.node, Role::Former)
+                });
         }
         for stale in &self.queue.stale_holders {
             if places.iter().all(|place| place.node != Some(stale.node)) {
                 places.push(self.place(stale.node, Role::Former));
             }
             for place in places.iter_mut().filter(|place| place.node == Some(stale.node)) {
-                place.state = Some(([Text::new("thinks it holds the lock", "误以为持有锁"), Text::new("stale", "已失效")], "wrong"));
+                place.state =
+                    Some(([Text::new("stale holder", "误以为持有锁"), Text::new("stale", "已失效")], "wrong"));
             }
         }
         places.extend(self.holder().map(|holder| self.of_holder(holder)));
 
         // A client that has not heard of its grant yet is shown once, as the holder.
         let holder = self.holder().map(|holder| holder.node);
-        let waiters: Vec<&Waiter> = self.queue.waiters.iter().filter(|it| Some(it.node) != holder || it.entry.is_some()).collect();
+        let waiters: Vec<&Waiter> =
+            self.queue.waiters.iter().filter(|it| Some(it.node) != holder || it.entry.is_some()).collect();
         let first = places.len();
         places.extend(waiters.iter().map(|waiter| self.place(waiter.node, Role::Waiter)));
         for (index, waiter) in (first..).zip(waiters) {
@@ -207,8 +224,12 @@ impl Reader<'_> {
         let refusals = waiter.refusals;
         match waiter.waits_on {
             _ if self.is_down(waiter.node) => state(Text::new("crashed", "已宕机"), "key"),
-            WaitsOn::Nothing => Some(([Text::new("no longer waiting", "已不再等待"), Text::new("gone", "已离开")], "key")),
-            _ if !self.is_ordered && refusals > 0 => state(say!("refused {refusals}×", "被拒 {refusals} 次"), "waiting"),
+            WaitsOn::Nothing => {
+                Some(([Text::new("no longer waiting", "已不再等待"), Text::new("gone", "已离开")], "key"))
+            }
+            _ if !self.is_ordered && refusals > 0 => {
+                state(say!("refused {refusals}×", "被拒 {refusals} 次"), "waiting")
+            }
             _ if is_woken && has_news => state(Text::new("woken", "被唤醒"), "waiting"),
             _ if is_woken => Some(([Text::new("waits again", "继续等待"), Text::new("in vain", "继续等待")], "wrong")),
             _ => None,
@@ -217,6 +238,10 @@ impl Reader<'_> {
 
     fn headline(&self, places: &[Place]) -> Headline {
         let plain = |text| Headline::of(Text::NONE, "", text);
+        if let Some(stale) = self.queue.stale_holders.first() {
+            let rest = Text::new("has lost the lock without knowing", "已失去锁却不知情");
+            return Headline::of(self.run.topology.display_name(stale.node), "wrong", rest);
+        }
         if let Some(holder) = self.holder().filter(|holder| holder.overtaken > 0 && !self.is_ordered) {
             let count = holder.overtaken;
             let rest = [
@@ -225,15 +250,25 @@ impl Reader<'_> {
             ];
             return Headline { strong: self.run.topology.display_name(holder.node), class: "", rest };
         }
-        if let Some(count) = self.queue.release.as_ref().map(|release| release.woken.len()) {
-            let class = if count == 1 { "good" } else if self.is_ordered { "wrong" } else { "" };
+        if let Some(count) = self.release().map(|release| release.woken.len()) {
+            let class = if count == 1 {
+                "good"
+            } else if self.is_ordered {
+                "wrong"
+            } else {
+                ""
+            };
             let rest = Text::new("by one release", "（一次释放）");
             return Headline::of(say!("{count} woken", "唤醒 {count} 个"), class, rest);
         }
 
         let refusals: u32 = self.queue.waiters.iter().map(|waiter| waiter.refusals).sum();
         if !self.is_ordered && refusals > 0 {
-            let strong = if refusals == 1 { Text::new("1 refusal", "被拒 1 次") } else { say!("{refusals} refusals", "被拒 {refusals} 次") };
+            let strong = if refusals == 1 {
+                Text::new("1 refusal", "被拒 1 次")
+            } else {
+                say!("{refusals} refusals", "被拒 {refusals} 次")
+            };
             let rest = [
                 Text::new("and no queue: the next to ask wins", "没有队列，谁赶上谁拿到锁"),
                 Text::new("and no queue", "没有队列"),
@@ -241,7 +276,8 @@ impl Reader<'_> {
             return Headline { strong, class: "", rest };
         }
 
-        let watches: Vec<(usize, usize)> = places.iter().enumerate().filter_map(|(index, it)| Some((index, it.watches?))).collect();
+        let watches: Vec<(usize, usize)> =
+            places.iter().enumerate().filter_map(|(index, it)| Some((index, it.watches?))).collect();
         match &self.queue.lock {
             LockState::Unknown => plain(Text::new("The lock service is down", "锁服务已宕机")),
             LockState::Free => plain(Text::new("The lock is free", "锁空闲")),

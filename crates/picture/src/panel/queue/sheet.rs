@@ -46,7 +46,8 @@ impl Sheet {
         let count = line.places.len();
         let pitch = ((area.width - 2.0 * MARGIN_PX) / count.max(1) as f64).min(PITCH_PX.1);
         let width = (pitch * count as f64).max(2.0 * PITCH_PX.1).min(area.width - 2.0 * MARGIN_PX);
-        let band = Area { x: area.middle().x - width / 2.0, y: area.y + HEADLINE_PX + 0.45 * spare, width, height: BAND_PX };
+        let band =
+            Area { x: area.middle().x - width / 2.0, y: area.y + HEADLINE_PX + 0.45 * spare, width, height: BAND_PX };
 
         let clients_y = Some(band.y + BAND_PX + 0.55 * spare + CLIENT_RADIUS_PX);
         let left = area.middle().x - pitch * count as f64 / 2.0;
@@ -73,7 +74,9 @@ impl Sheet {
     pub fn tile(&self, index: usize) -> Area {
         let x = self.left + (index as f64 + 0.5) * self.pitch;
         match self.clients_y {
-            Some(_) => Area::around(Point { x, y: self.band.y + 7.0 + TILE_PX / 2.0 }, ((self.pitch - 8.0).min(84.0), TILE_PX)),
+            Some(_) => {
+                Area::around(Point { x, y: self.band.y + 7.0 + TILE_PX / 2.0 }, ((self.pitch - 8.0).min(84.0), TILE_PX))
+            }
             None => Area::around(Point { x, y: self.band.middle().y }, (self.pitch - 8.0, self.band.height - 6.0)),
         }
     }
@@ -125,7 +128,9 @@ impl Sheet {
             svg::path(&mut canvas.svg, &stroked("watch", place.colour), arc);
 
             let [name, watched] = [place, &line.places[watched]].map(|place| &place.name);
-            canvas.description.push(say!("{name} watches {watched}", "{name:#}监听{watched:#}").in_language(canvas.language).to_owned());
+            canvas.description.push(
+                say!("{name} watches {watched}", "{name:#}监听{watched:#}").in_language(canvas.language).to_owned(),
+            );
         }
     }
 

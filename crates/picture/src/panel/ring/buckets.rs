@@ -10,6 +10,7 @@ use crate::svg::{self, Style};
 use faultline_text::{Text, say};
 
 const WIDTH_PX_MAX: f64 = 168.0;
+const HEIGHT_PX_MAX: f64 = 290.0;
 const GAP_PX: f64 = 6.0;
 const LINE_PX: f64 = 18.0;
 const PITCH_PX: f64 = CHIP_PX + 5.0;
@@ -27,6 +28,7 @@ pub(super) struct Buckets {
 
 impl Buckets {
     pub fn of(area: Area, shown: &[usize]) -> Buckets {
+        let area = Area::around(area.middle(), (area.width, area.height.min(HEIGHT_PX_MAX)));
         let pitch = (area.width / shown.len().max(1) as f64).min(WIDTH_PX_MAX);
         let left = area.middle().x - (pitch * shown.len() as f64 - GAP_PX) / 2.0;
         let column = |place: usize| Area {
@@ -66,18 +68,32 @@ impl Buckets {
             let rule = match words::absence(owner) {
                 Some(absence) => [absence.clone(), absence],
                 None if keys.hashes.is_empty() => [words::keys(own as usize), say!("{own}", "{own}")],
-                None => [format!("hash mod {count} = {remainder}"), format!("mod {count} = {remainder}")].map(words::same),
+                None => {
+                    [format!("hash mod {count} = {remainder}"), format!("mod {count} = {remainder}")].map(words::same)
+                }
             };
             let inside = self.inside(column);
             let style = Style { class: "small middle", ..NOTE };
             canvas.description.push(canvas.name(owner.node).in_language(canvas.language).to_owned());
-            canvas.say(style, (column.middle().x, inside.y - 9.0), canvas.fitting(style, &rule, inside.width), column.width - 2.0);
+            canvas.say(
+                style,
+                (column.middle().x, inside.y - 9.0),
+                canvas.fitting(style, &rule, inside.width),
+                column.width - 2.0,
+            );
 
             if placement.now.len() > KEYS_MAX {
                 let moved = owned_by(placed, index).filter(|key| placement.moved_from(*key).is_some()).count();
-                for (class, number) in [(stroked("hollow", paint(index)), own), (filled("mark", paint(index)), moved as u32)] {
+                for (class, number) in
+                    [(stroked("hollow", paint(index)), own), (filled("mark", paint(index)), moved as u32)]
+                {
                     let height = inside.height * f64::from(number) / f64::from(most);
-                    svg::rect(&mut canvas.svg, &class, Area { y: inside.y + inside.height - height, height, ..inside }, 4.0);
+                    svg::rect(
+                        &mut canvas.svg,
+                        &class,
+                        Area { y: inside.y + inside.height - height, height, ..inside },
+                        4.0,
+                    );
                 }
             }
         }
@@ -85,7 +101,10 @@ impl Buckets {
         if !keys.hashes.is_empty() && self.has_names(placed) {
             let modulus = words::modulus(ring);
             let note = [
-                say!("Hashes are shown mod {modulus}, which keeps every remainder", "哈希值按 mod {modulus} 显示，余数不受影响"),
+                say!(
+                    "Hashes are shown mod {modulus}, which keeps every remainder",
+                    "哈希值按 mod {modulus} 显示，余数不受影响"
+                ),
                 say!("Hashes are shown mod {modulus}", "哈希值按 mod {modulus} 显示"),
             ];
             let point = (self.area.middle().x, self.area.y + self.area.height - 5.0);
@@ -120,7 +139,11 @@ impl Buckets {
         (inside.confine(Point { x, y }, (0.0, DOT_PITCH_PX)), (DOT_PITCH_PX - 4.0, DOT_PITCH_PX - 4.0))
     }
 
-    pub fn keys(&self, canvas: &mut Canvas, placed @ Placed { ring, keys, placement }: Placed) -> Vec<(usize, Point, String)> {
+    pub fn keys(
+        &self,
+        canvas: &mut Canvas,
+        placed @ Placed { ring, keys, placement }: Placed,
+    ) -> Vec<(usize, Point, String)> {
         let mut chips = Vec::new();
         for &(index, column) in self.columns.iter().filter(|_| placement.now.len() <= KEYS_MAX) {
             for (place, key) in owned_by(placed, index).enumerate() {
@@ -133,7 +156,13 @@ impl Buckets {
                 });
 
                 let all = [label.as_str(), origin.in_language(canvas.language)];
-                let fitting = if !self.has_names(placed) { 0 } else if size.0 >= ORIGIN_PX_MIN { 2 } else { 1 };
+                let fitting = if !self.has_names(placed) {
+                    0
+                } else if size.0 >= ORIGIN_PX_MIN {
+                    2
+                } else {
+                    1
+                };
                 chips.push((key, centre, chip(Some(index as u16), from.is_some(), size, &all[..fitting])));
             }
         }

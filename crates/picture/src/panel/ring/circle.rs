@@ -94,7 +94,8 @@ impl Circle {
         if placement.shares.iter().any(|share| share.points > 1) {
             return Vec::new();
         }
-        let angles = spread(placement.arcs.iter().map(|arc| angle(arc.until)).collect(), (2.0 * DISC_PX + 2.0) / self.radius);
+        let angles =
+            spread(placement.arcs.iter().map(|arc| angle(arc.until)).collect(), (2.0 * DISC_PX + 2.0) / self.radius);
         placement.arcs.iter().zip(angles).map(|(arc, angle)| (arc.owner.into(), self.point(angle, 0.0))).collect()
     }
 
@@ -166,8 +167,10 @@ impl Circle {
         sort_by_key(&mut order, |(_, position)| *position);
 
         let named_px = keys.labels.iter().map(|label| Style::NAME_ABOVE.width(label) + 9.0).fold(CHIP_PX, f64::max);
-        let has_names = order.len() as f64 * (named_px + 1.0) <= TAU * (self.radius + CHIP_OFFSET_PX) && self.radius >= 100.0;
-        let (size, offset) = if has_names { ((named_px, CHIP_PX - 2.0), CHIP_OFFSET_PX) } else { ((DOT_PX, DOT_PX), DOT_OFFSET_PX) };
+        let has_names =
+            order.len() as f64 * (named_px + 1.0) <= TAU * (self.radius + CHIP_OFFSET_PX) && self.radius >= 100.0;
+        let (size, offset) =
+            if has_names { ((named_px, CHIP_PX - 2.0), CHIP_OFFSET_PX) } else { ((DOT_PX, DOT_PX), DOT_OFFSET_PX) };
         let gap = (size.0 + 1.0) / (self.radius + offset).max(1.0);
         let angles = spread(order.iter().map(|(_, position)| angle(*position)).collect(), gap);
 
@@ -191,7 +194,12 @@ impl Circle {
         let small = Style { class: "key small middle", ..Style::KEY };
         let room = 2.0 * WORDS_PX_MIN - 64.0;
         canvas.say(small, (x, y - 18.0), &Text::new("busiest server", "最忙的服务器是"), room);
-        canvas.say(Style { class: "tally middle", size: 22.0 * BOLD }, (x, y + 7.0), &say!("{factor}", "{factor}"), room);
+        canvas.say(
+            Style { class: "tally middle", size: 22.0 * BOLD },
+            (x, y + 7.0),
+            &say!("{factor}", "{factor}"),
+            room,
+        );
         canvas.say(small, (x, y + 24.0), &Text::new("the fair share", "平均份额"), room);
     }
 
@@ -207,7 +215,8 @@ impl Circle {
         let start = Area::around(self.point(from, offset), (DOT_PX, DOT_PX));
         svg::rect(text, "point asks", start, DOT_PX / 2.0);
         if !lookup.is_typed {
-            for (_, at, _) in self.keys(placed).into_iter().filter(|(key, ..)| placed.keys.labels[*key] == lookup.label) {
+            for (_, at, _) in self.keys(placed).into_iter().filter(|(key, ..)| placed.keys.labels[*key] == lookup.label)
+            {
                 let mut leader = Path::default();
                 leader.stroke(start.middle().pair(), start.middle().towards(at, 0.6).pair());
                 svg::path(text, "edge", leader);

@@ -24,7 +24,13 @@ impl Lookup {
     pub(super) fn of_key(Placed { keys, placement, .. }: Placed, key: usize) -> Option<Lookup> {
         let owner = (*placement.now.get(key)?)?;
         let walk = keys.positions.get(key).and_then(|from| Some([*from, placement.walk(*from, owner).last()?.until]));
-        Some(Lookup { label: keys.labels.get(key)?.clone(), walk, hash: keys.hashes.get(key).copied(), owner, is_typed: false })
+        Some(Lookup {
+            label: keys.labels.get(key)?.clone(),
+            walk,
+            hash: keys.hashes.get(key).copied(),
+            owner,
+            is_typed: false,
+        })
     }
 
     /// Any text, placed by the run's own algorithm.

@@ -20,6 +20,8 @@ const WIDE_PX: f64 = 520.0;
 const RING_PX: (f64, f64) = (284.0, 244.0);
 const RING_PX_MIN: f64 = 150.0;
 const BARS_PX_MIN: f64 = 140.0;
+/// Bars below a ring are longer, which is worth a somewhat smaller ring.
+const ABOVE_SHARE_MIN: f64 = 0.85;
 
 pub(crate) struct Sheet {
     headline: Area,
@@ -57,11 +59,19 @@ impl Sheet {
         let shown: Vec<usize> = (0..owners.len()).filter(is_shown).collect();
 
         let area = Area::around(area.middle(), ((area.width - 2.0 * MARGIN_PX).min(WIDTH_PX_MAX), area.height));
-        let headline = Area { height: if area.height >= TWO_LINES_PX_MIN { HEADLINE_PX.0 } else { HEADLINE_PX.1 }, ..area };
-        let body = Area { y: area.y + headline.height, height: area.height - headline.height - MARGIN_PX / 2.0, ..area };
+        let headline =
+            Area { height: if area.height >= TWO_LINES_PX_MIN { HEADLINE_PX.0 } else { HEADLINE_PX.1 }, ..area };
+        let body =
+            Area { y: area.y + headline.height, height: area.height - headline.height - MARGIN_PX / 2.0, ..area };
         if placed.placement.arcs.is_empty() {
             let buckets = Buckets::of(body, &shown);
-            return Sheet { headline, discs: buckets.discs(), disc_px: buckets.disc_px(), shown, form: Form::Buckets(buckets) };
+            return Sheet {
+                headline,
+                discs: buckets.discs(),
+                disc_px: buckets.disc_px(),
+                shown,
+                form: Form::Buckets(buckets),
+            };
         }
 
         // The ring keeps its place while servers come and go.
@@ -133,12 +143,12 @@ impl Sheet {
     }
 }
 
-/// The ring's square and the bars' room: one above the other or side by side, whichever gives the larger ring.
+/// The ring's square and the bars' room: one above the other, unless the ring is much larger beside them.
 fn divide(body: Area, bars_px: f64) -> [Area; 2] {
     let gap = if body.width >= WIDE_PX { 36.0 } else { 10.0 };
     let above = body.width.min(body.height - bars_px);
     let beside = body.height.min(body.width - gap - BARS_PX_MIN.max(0.36 * body.width)).max(1.0);
-    if above > beside {
+    if above > ABOVE_SHARE_MIN * beside {
         let rest = Area { y: body.y + above, height: bars_px, ..body };
         return [Area { height: above, ..body }, Area::around(rest.middle(), (body.width.min(360.0), bars_px))];
     }

@@ -74,7 +74,11 @@ pub(super) fn of_placement(canvas: &Canvas, Placed { ring, keys: all, placement 
         } else {
             say!("A key belongs to the server for its hash mod {count}", "按哈希值对 {count} 取模的余数选服务器")
         };
-        let servers = if count == 1 { Text::new("1 server", "1 台服务器") } else { say!("{count} servers", "{count} 台服务器") };
+        let servers = if count == 1 {
+            Text::new("1 server", "1 台服务器")
+        } else {
+            say!("{count} servers", "{count} 台服务器")
+        };
         return (Headline::of(servers, "", Text::NONE), rule);
     };
 
@@ -92,7 +96,8 @@ pub(super) fn of_placement(canvas: &Canvas, Placed { ring, keys: all, placement 
         _ => brief.clone(),
     };
     let exact = placement.moved_millionths.map(percent);
-    let exact = exact.map_or(Text::NONE, |share| say!("{share} of all possible keys move", "全部可能的 key 中有 {share} 需要迁移"));
+    let exact = exact
+        .map_or(Text::NONE, |share| say!("{share} of all possible keys move", "全部可能的 key 中有 {share} 需要迁移"));
     let strong = say!("{moved} of {total} keys", "{moved} / {total} 个 key");
     (Headline { strong, class: "", rest: [cause, brief] }, exact)
 }
@@ -110,7 +115,10 @@ pub(super) fn of_lookup(canvas: &Canvas, ring: &HashRing, lookup: &Lookup) -> (H
             let count = ring.owners.iter().filter(|owner| owner.available).count().max(1) as u64;
             let hash = hash % modulus(ring);
             let remainder = hash % count;
-            say!("Its hash is {hash}, and {hash} mod {count} = {remainder}", "哈希值是 {hash}，{hash} mod {count} = {remainder}")
+            say!(
+                "Its hash is {hash}, and {hash} mod {count} = {remainder}",
+                "哈希值是 {hash}，{hash} mod {count} = {remainder}"
+            )
         }
         _ => Text::NONE,
     };
@@ -125,7 +133,8 @@ mod tests {
     #[test]
     fn a_shortened_hash_has_the_remainder_of_the_whole() {
         for count in 1..=13u8 {
-            let owner = |node| Owner { node: NodeId(node), available: true, was_available: true, weight: 1, full: false };
+            let owner =
+                |node| Owner { node: NodeId(node), available: true, was_available: true, weight: 1, full: false };
             let ring = HashRing { title: Text::NONE, owners: (0..count).map(owner).collect(), changed: false, seed: 1 };
             assert!((1..=count).all(|servers| modulus(&ring).is_multiple_of(servers.into())), "{count}");
             assert!(count > 6 || modulus(&ring) == 360);

@@ -7,7 +7,9 @@ mod logs;
 mod notes;
 
 use super::canvas::Canvas;
-use super::{Drawing, Kind, LANE_PX, Painter, Size, TABLES_PX, VIEW_ROW_PX, queue, ring, shards, sum, tables, views_per_row};
+use super::{
+    Drawing, Kind, LANE_PX, Painter, Size, TABLES_PX, VIEW_ROW_PX, queue, ring, shards, sum, tables, views_per_row,
+};
 use crate::contents;
 use crate::flow::Area;
 use charts::Axes;
@@ -148,7 +150,8 @@ impl Subject {
         };
         let charts = if topic == Topic::Charts { subject::charts(run) } else { Vec::new() };
         let servers = || ring::ring_in(&run.scene(run.story().decisive)).map_or(0, |ring| ring.owners.len());
-        let ring_px = if topic == Topic::Panel(Kind::Ring) { ring::Sheet::height(width / scale, servers()) } else { 0.0 };
+        let ring_px =
+            if topic == Topic::Panel(Kind::Ring) { ring::Sheet::height(width / scale, servers()) } else { 0.0 };
 
         // Beside the steps, only charts mark the notes.
         let notes = if topic == Topic::Charts { notes::of(run, false) } else { Vec::new() };

@@ -370,8 +370,9 @@ impl Role for Balancer {
 
     fn start(settings: &Settings, turn: &mut Turn) -> Self {
         let indices = settings.provider_indices();
-        let fleet =
-            indices.clone().map(|index| Provider::new(settings.provider_address(index, turn.seed()), settings.weight(index)));
+        let fleet = indices
+            .clone()
+            .map(|index| Provider::new(settings.provider_address(index, turn.seed()), settings.weight(index)));
         let health = indices.map(|index| Health { member: settings.is_member_at_first(index), ..HEALTHY });
         let mut balancer = Balancer {
             settings: *settings,

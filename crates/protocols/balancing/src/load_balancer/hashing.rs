@@ -2,7 +2,8 @@
 
 use super::settings::Settings;
 use faultline_components::balancing::{
-    Algorithm, Balancer as _, Fleet, Index, Picker, Provider, Request, Ring, algorithms::{AlgorithmInput, Modulo},
+    Algorithm, Balancer as _, Fleet, Index, Picker, Provider, Request, Ring,
+    algorithms::{AlgorithmInput, Modulo},
 };
 use faultline_protocol::Values;
 use faultline_protocol::placement::{Arc, Hashing, Keys, Lookup, Placement, Points, Share};
@@ -99,7 +100,8 @@ struct Placed {
 
 /// The part of all hashes whose owner differs.
 fn moved_millionths(before: &Placed, after: &Placed) -> Option<u32> {
-    let slots = |placed: &Placed| placed.remainders.clone().or_else(|| placed.table.clone()).filter(|slots| !slots.is_empty());
+    let slots =
+        |placed: &Placed| placed.remainders.clone().or_else(|| placed.table.clone()).filter(|slots| !slots.is_empty());
     if let Some((old, new)) = slots(before).zip(slots(after)) {
         // The owners repeat after so many hashes.
         let period = if old.len() == new.len() { old.len() } else { old.len() * new.len() };
@@ -107,7 +109,9 @@ fn moved_millionths(before: &Placed, after: &Placed) -> Option<u32> {
         return Some((moved as u64 * 1_000_000 / period as u64) as u32);
     }
 
-    let owner = |arcs: &[Arc], position| Some(arcs.get(arcs.partition_point(|arc| arc.until < position)).or(arcs.first())?.owner);
+    let owner = |arcs: &[Arc], position| {
+        Some(arcs.get(arcs.partition_point(|arc| arc.until < position)).or(arcs.first())?.owner)
+    };
     let mut ends: Vec<u64> = before.arcs.iter().chain(&after.arcs).map(|arc| arc.until).collect();
     sort_by_key(&mut ends, |end| *end);
     let mut start = *ends.last()?;
@@ -127,7 +131,8 @@ fn millionths(length: u128) -> u32 {
 }
 
 fn owners_of(settings: &Settings, ring: &HashRing, is_available: fn(&Owner) -> bool, keys: &Keys) -> Placed {
-    let provider = |(index, owner): (Index, &Owner)| Provider::new(settings.provider_address(index, ring.seed), owner.weight);
+    let provider =
+        |(index, owner): (Index, &Owner)| Provider::new(settings.provider_address(index, ring.seed), owner.weight);
     let mut fleet = Fleet::of((0..).zip(&ring.owners).map(provider).collect());
     for (index, owner) in (0..).zip(&ring.owners) {
         fleet.set_available(index, is_available(owner));
@@ -143,7 +148,8 @@ fn owners_of(settings: &Settings, ring: &HashRing, is_available: fn(&Owner) -> b
         }
         None => (Vec::new(), vec![Share::default(); ring.owners.len()], picked(&mut picker, &fleet, keys)),
     };
-    let remainders = (settings.algorithm == Algorithm::Modulo).then(|| fleet.available().map(|(index, _)| index).collect());
+    let remainders =
+        (settings.algorithm == Algorithm::Modulo).then(|| fleet.available().map(|(index, _)| index).collect());
     Placed { arcs, shares, owners, table, remainders }
 }
 
@@ -266,7 +272,8 @@ mod tests {
             values.set("algorithm", Value::Choice(algorithm));
             for ring in [0, 3, 6].map(|removed| ring_without(Some(removed))) {
                 let placement = place(&values, &ring, &keys(&values));
-                let [exact, sampled] = [placement.moved_millionths.unwrap(), 100 * placement.moved(&ring).unwrap().keys];
+                let [exact, sampled] =
+                    [placement.moved_millionths.unwrap(), 100 * placement.moved(&ring).unwrap().keys];
                 assert!(exact.abs_diff(sampled) < 13_000, "{algorithm}: {exact} and {sampled}");
                 assert!(algorithm != "modulo" || exact == 857_142, "six of seven hashes move, not {exact}");
             }

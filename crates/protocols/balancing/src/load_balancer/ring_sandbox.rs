@@ -66,7 +66,8 @@ impl Settings {
 
     /// The text that is hashed for a provider. On a sandbox's ring, another seed gives it another port, and so other points.
     pub(super) fn provider_address(&self, index: Index, seed: u64) -> String {
-        let usual = PROVIDER_ADDRESSES.get(usize::from(index)).copied().filter(|_| self.is_sandbox).unwrap_or(self.name(index));
+        let usual =
+            PROVIDER_ADDRESSES.get(usize::from(index)).copied().filter(|_| self.is_sandbox).unwrap_or(self.name(index));
         if self.is_ring_sandbox() && seed != USUAL_SEED { format!("{usual}:{seed}") } else { usual.to_owned() }
     }
 

@@ -46,17 +46,18 @@ fn contents(view: &View, settings: &Settings) -> Panel {
 }
 
 fn by_order(steps: Vec<Step>, mark: fn(&[Step]) -> Mark) -> Vec<Item> {
-    let verb = |step: &Step| match step.action {
-        Action::Insert => ("ins", "增"),
-        Action::Update => ("upd", "改"),
-        Action::Delete => ("del", "删"),
-    };
-    let row = |(order, steps): (&u32, &Vec<Step>)| {
-        let (en, zh): (Vec<_>, Vec<_>) = steps.iter().map(verb).unzip();
-        let verbs = Text { en: en.join(" ").into(), zh: zh.join(" ").into() };
-        Item::new(say!("order {order}", "订单 {order}"), verbs, mark(steps))
-    };
-    grouped(steps).iter().map(row).collect()
+    let mut rows = Vec::new();
+    for (order, steps) in grouped(steps).iter() {
+        for step in steps {
+            let verb = match step.action {
+                Action::Insert => Text::new("insert", "插入"),
+                Action::Update => Text::new("update", "更新"),
+                Action::Delete => Text::new("delete", "删除"),
+            };
+            rows.push(Item::new(say!("order {order}", "订单 {order}"), verb, mark(steps)));
+        }
+    }
+    rows
 }
 
 fn grouped(steps: Vec<Step>) -> SortedMap<u32, Vec<Step>> {

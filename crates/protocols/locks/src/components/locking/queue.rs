@@ -82,7 +82,10 @@ pub fn panel<P: Probe>(context: &EventContext, length: Option<Span>) -> Panel {
     let waiters = waiters::<P>(context, view, past, &entries, held.map(|held| held.hold));
     let overtaken = |holder: NodeId| {
         let asked = past.wait_before_hold(holder);
-        waiters.iter().filter(|waiter| waiter.node != holder && waiter.since.is_some_and(|since| Some(since) < asked)).count()
+        waiters
+            .iter()
+            .filter(|waiter| waiter.node != holder && waiter.since.is_some_and(|since| Some(since) < asked))
+            .count()
     };
     let lock = match held {
         Some(held) => LockState::Held(Holder {
