@@ -1,6 +1,7 @@
 //! A lock's queue as the stage. The service is the band, each client stands below its entry, and a store is below them.
 
 use super::layout::{self, Card, Layout, Shape, Slot};
+use super::links::{self, Link};
 use super::system::System;
 use super::{Key, Source, Sprite};
 use crate::card::{Form, Posture};
@@ -18,7 +19,7 @@ use faultline_sim::trace::NodeId;
 const DETAIL: usize = 1;
 const STORE_PX: f64 = 172.0;
 /// Above a store, for the messages to it.
-const STORE_GAP_PX: f64 = 24.0;
+const STORE_GAP_PX: f64 = 26.0;
 /// From this width on, a store is beside the clients.
 const BESIDE_PX_MIN: f64 = 760.0;
 /// The items of the tiles and of the states come after those of the clients' nodes.
@@ -101,6 +102,18 @@ impl QueueStage {
     pub fn posture(&self, node: NodeId) -> Option<Posture> {
         let (line, _) = self.latest.as_ref()?;
         Some(line.places.iter().find(|place| place.node == Some(node))?.posture())
+    }
+
+    /// The link from each client to the service.
+    pub fn stems(&self) -> impl Iterator<Item = Link> {
+        let places = self.latest.iter().flat_map(|(line, _)| &line.places);
+        places.filter_map(|place| Some(links::between(place.node?, self.service)))
+    }
+
+    /// Where a client's state is written.
+    pub fn states(&self) -> Vec<Area> {
+        let Some((line, sheet)) = &self.latest else { return Vec::new() };
+        sheet.places(line).filter(|(_, place)| place.state.is_some()).map(|(index, _)| sheet.state(index)).collect()
     }
 
     /// The holder's lease: the service, the centre of its tile, and its bar there.

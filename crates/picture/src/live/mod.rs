@@ -342,6 +342,9 @@ impl Stage {
             _ => None,
         });
         self.system.add_links(busy.iter().copied().chain(cut));
+        if let Subject::Queue(stage) = &self.subject {
+            self.system.add_links(stage.stems());
+        }
         if !is_own_stage {
             self.rearrange(run, scene, moment);
         }
@@ -409,6 +412,7 @@ impl Stage {
         shot.nodes.extend(queues);
         if let Subject::Queue(stage) = &self.subject {
             shot.leases.extend(stage.lease().map(Lease::in_tile));
+            shot.obstacles.extend(stage.states());
         }
         shot.packets = messages::packets(&source, &mut self.labelled, &shot.obstacles);
         shot

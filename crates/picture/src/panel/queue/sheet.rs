@@ -21,6 +21,8 @@ const BAND_PX: f64 = 54.0;
 const TILE_PX: f64 = 28.0;
 /// A client's disc, its name and its state.
 const CLIENT_PX: f64 = 2.0 * CLIENT_RADIUS_PX + 42.0;
+/// From a client's centre to the baseline of its state.
+const STATE_PX: f64 = CLIENT_RADIUS_PX + 35.0;
 /// The least and the greatest distance from one place to the next.
 const PITCH_PX: (f64, f64) = (56.0, 136.0);
 const MARGIN_PX: f64 = 6.0;
@@ -84,6 +86,11 @@ impl Sheet {
     /// The centre of the client at a place.
     pub fn client(&self, index: usize) -> Point {
         Point { x: self.tile(index).middle().x, y: self.clients_y.unwrap_or(self.band.y) }
+    }
+
+    /// The room for that client's state.
+    pub fn state(&self, index: usize) -> Area {
+        Area::around(self.client(index) + Point { x: 0.0, y: STATE_PX - 4.0 }, (self.pitch.min(80.0), 14.0))
     }
 
     /// The bar on which a tile's lease runs down, around the tile's centre.
@@ -168,7 +175,7 @@ impl Sheet {
         if let Some((words, class)) = &place.state {
             let style = Style { class: &format!("name small middle {class}"), ..Style::NAME_ABOVE };
             let room = self.pitch - 2.0;
-            canvas.say(style, (0.0, CLIENT_RADIUS_PX + 35.0), canvas.fitting(style, words, room), room);
+            canvas.say(style, (0.0, STATE_PX), canvas.fitting(style, words, room), room);
         }
         canvas.svg.split_off(start)
     }
