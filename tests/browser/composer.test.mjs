@@ -80,8 +80,7 @@ async function programLink() {
 test("a ring with one slider is made by pointing, and is all that its post shows", () =>
   visiting(ring, laptop, async (page) => {
     await editor(page);
-    for (const id of ["c", "b1", "p4"]) await page.locator(`#show-${id}`).click();
-    for (const id of ["leave", "send", "algorithm"]) await page.locator(`#list-${id}`).uncheck();
+    for (const id of ["leave", "send", "key", "algorithm", "seed"]) await page.locator(`#list-${id}`).uncheck();
     await write(page, "#name-join", "Add a cache");
     await page.locator(".figure-preview .live-tools", { hasText: "Add a cache" }).waitFor();
     assert.deepEqual((await axe(page).include("dialog.sharing").analyze()).violations.map(({ id }) => id), []);

@@ -52,7 +52,7 @@ fn typed_lists_compose_a_figure_and_stay_readable() {
 
     let ring = run(RING);
     let tools = Observer::default().controls(&ring, 0).listed();
-    assert_eq!(Vec::from_iter(tools.iter().map(|tool| tool.name().to_string())), ["Virtual nodes", "New seed"]);
+    assert_eq!(Vec::from_iter(tools.iter().map(|tool| tool.name().to_string())), ["Virtual nodes", "Reshuffle"]);
     assert_eq!(names(&ring, ring.len() - 1), ["p1", "p2", "p3"]);
 
     let bare = Link::read("1/2pc?figure.controls=", KNOWN).unwrap();
@@ -63,7 +63,7 @@ fn typed_lists_compose_a_figure_and_stay_readable() {
 #[test]
 fn a_mistake_names_what_exists() {
     for (lines, expected) in [
-        ("0hide\n1\tp9", "no node “p9”. Expected one of: cl, c, p1"),
+        ("0hide\n1\tp9", "no node “p9”. Did you mean “p1”? Expected one of: cl, c, p1"),
         ("0controls\n1\tslider", "no control “slider”. Expected one of: "),
         ("0grid\n1\tcl nobody", "no node “nobody”"),
         ("0beside\tspeed=2", "no parameter “speed”"),

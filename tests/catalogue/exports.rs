@@ -17,7 +17,7 @@ const STEPS_MARKS: &[Mark] = &[("rect", "card"), ("path", "stem"), ("rect", "num
 /// A subject's `data-panel`, and the marks that it has in every scenario.
 fn subject_marks(topic: Topic) -> (&'static str, &'static [Mark]) {
     match topic {
-        Topic::Panel(Kind::Queue | Kind::Lock) => ("queue", &[("rect", "place")]),
+        Topic::Panel(Kind::Queue | Kind::Lock) | Topic::RowLocks => ("queue", &[("rect", "idle")]),
         Topic::Panel(Kind::Ring) => ("ring", &[("text", "tally")]),
         Topic::Panel(Kind::Shards { .. }) => ("shards", &[("rect", "place")]),
         Topic::Panel(Kind::Tables { .. }) => ("tables", &[("rect", "card")]),

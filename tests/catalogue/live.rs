@@ -3,6 +3,7 @@
 use crate::catalogue::{KNOWN, run};
 use faultline_figure::ShownRun;
 use faultline_figure::live::{Input, Observer, Pace};
+use faultline_figure::subject::Kind;
 use faultline_picture::flow::Area;
 use faultline_picture::live::{Key, Sprite, Stage, target_at};
 use faultline_sim::fault::Fault;
@@ -33,7 +34,9 @@ fn assert_legible(run: &ShownRun, now: Instant, size: (f64, f64), what: &str) ->
     let zoom = stage.zoom();
 
     let nodes: Vec<_> = sprites.iter().filter(|sprite| matches!(sprite.key, Key::Node(_))).collect();
-    assert_eq!(nodes.len(), run.topology.nodes.len(), "{what}");
+    // A ring's sandbox shows only the servers that are on it.
+    let is_ring = Kind::of(run) == Some(Kind::Ring) && !run.composition().hidden.is_empty();
+    assert!(nodes.len() == run.topology.nodes.len() || (is_ring && nodes.len() > 1), "{what}");
     for node in nodes {
         let Area { x, y, width, height } = node.bounds.unwrap();
         assert!(

@@ -110,8 +110,7 @@ fn defects(run: &ShownRun) -> Vec<String> {
 
 #[test]
 fn a_stale_holder_is_shown_next_to_the_real_one() {
-    let shows_both =
-        |text: &String| text.contains("thinks it holds the lock") && text.matches("holds the lock").count() == 2;
+    let shows_both = |text: &String| text.contains("Client 1, stale") && text.contains("Client 2, holds the lock");
     assert!(descriptions("redis-lock-pause").iter().any(shows_both));
 }
 
@@ -138,9 +137,9 @@ fn the_ring_shows_the_keys_that_moved_and_the_latest_lookup() {
     let keys = (hashing.keys)(values);
     let moved = (hashing.place)(values, ring, &keys).moved(ring).unwrap().keys;
     let (_, panels) = drawn(&run, DESKTOP, Language::English, [scene.event]);
-    assert!(moved > 0 && panels[0].description.starts_with(&format!("{moved} of {}, keys moved", keys.names.len())));
-    assert_eq!(panels[0].groups[0].matches(" moved\"").count(), moved as usize);
-    assert!(descriptions(id).iter().any(|text| text.contains("→ Provider 4, was on Provider")));
+    assert!(moved > 0 && panels[0].description.starts_with(&format!("{moved} of {} keys", keys.names.len())));
+    assert_eq!(panels[0].groups[0].matches("class=\"asks ").count(), moved as usize);
+    assert!(descriptions(id).iter().any(|text| text.contains("Provider 4 has “#")));
 }
 
 mod release {

@@ -73,7 +73,34 @@ fn the_lock_and_the_data_have_their_owners_colours() {
 
 #[test]
 fn a_lock_that_one_client_hands_on_has_the_next_ones_colour() {
-    assert!(Ending::of("zookeeper-lock", 0).row("z1", "Client 2").contains("fill1"));
+    assert!(Ending::of("redis-lock", 0).row("m", "Client 2").contains("fill1"));
+}
+
+#[test]
+fn a_release_wakes_the_next_waiter_or_the_whole_herd() {
+    let count =
+        |ending: &Ending, words: &str| ending.sprites.iter().map(|it| it.svg.matches(words).count()).sum::<usize>();
+    let marks = [">1 woken<", ">4 woken<", " woken fill", ">gets the lock<", ">waits again<", "class=\"watch"];
+    let [chain, herd] = [0, 3].map(|index| Ending::of("zookeeper-lock", index));
+    assert_eq!(marks.map(|mark| count(&chain, mark)), [1, 0, 1, 1, 0, 1]);
+    assert_eq!(marks.map(|mark| count(&herd, mark)), [0, 1, 4, 1, 3, 3]);
+}
+
+#[test]
+fn every_lock_can_add_a_client_that_asks_for_it() {
+    for lock in ["redis-lock", "redlock", "memcached-lock"] {
+        let mut player = Player::open(KNOWN, &format!("1/{lock}-sandbox"));
+        player.press("Add a client").watch(2.0).press("Add a client").watch(2.0);
+        assert_eq!(player.status("c4"), "Waiting", "{player}");
+    }
+}
+
+#[test]
+fn an_ending_keeps_its_decisive_messages() {
+    let ending = Ending::of("notify", 2);
+    let messages: Vec<_> = ending.sprites.iter().filter(|it| matches!(it.key, Key::Message(_))).collect();
+    assert!(matches!(&messages[..], [only] if only.svg.contains("statement")));
+    assert!(ending.node("b").svg.contains("¥30"), "the message has arrived");
 }
 
 #[test]
@@ -176,11 +203,15 @@ fn nodes_keep_their_places_across_tries() {
                     return;
                 }
 
+                // A longer queue needs other places.
+                let clients = run.topology.nodes.iter().filter(|node| node.name.starts_with('c')).count();
                 for (screen, stage) in stages.iter_mut().enumerate() {
                     for sprite in frame(run, stage, *now) {
                         let Key::Node(node) = sprite.key else { continue };
                         let place = sprite.at * stage.zoom();
-                        if (*places.entry((screen, run.topology.name(node))).or_insert(place) - place).length() > 0.5 {
+                        if (*places.entry((screen, clients, run.topology.name(node))).or_insert(place) - place).length()
+                            > 0.5
+                        {
                             moved.insert(format!("{} in try {index} at {:?}", sandbox.spec.id, SIZES[screen]));
                         }
                     }

@@ -392,7 +392,7 @@ fn a_run_about_load_or_distribution_opens_on_its_subject() {
 fn the_subject_is_exported_alone_under_its_answer() {
     for (id, panel, phrase) in [
         ("load-balancer-ring-gains-a-provider", "ring", ">About a quarter"),
-        ("zookeeper-lock-herd", "queue", ">Lock queue<"),
+        ("zookeeper-lock-herd", "queue", " woken<"),
         ("service-chain-budget", "charts", "Database stall (2 s)"),
         ("raft-stale-read", "logs", ">Server 3<"),
         ("2pc-coordinator-dies", "nodes", ">Crashed<"),
@@ -441,13 +441,13 @@ fn the_effects_of_concurrent_writes_are_in_their_order() {
 }
 
 #[test]
-fn remapped_keys_are_drawn_before_and_after() {
+fn remapped_keys_are_filled_in_their_buckets() {
     let picture = export("1/load-balancer-modulo-loses-a-provider?picture=subject", Form::Picture);
-    assert!(picture.contains(">Keys before<") && picture.contains("moved (8 of 12)"));
-    assert_eq!(["<path class=\"dot ", " moved\""].map(|mark| picture.matches(mark).count()), [24, 16]);
+    assert!(picture.contains(">8 of 12 keys<") && picture.contains("mod 3 = 2<"));
+    assert_eq!(["class=\"asks ", "class=\"hollow "].map(|mark| picture.matches(mark).count()), [8, 4]);
 
     let ring = export("1/load-balancer-ring-loses-a-provider?picture=subject", Form::Picture);
-    assert!(ring.contains("class=\"arc ") && !ring.contains(">Keys before<"));
+    assert!(ring.contains("class=\"arc ") && !ring.contains("mod 3"));
 }
 
 #[test]

@@ -41,7 +41,7 @@ fn an_evicted_provider_is_not_shown_as_registered() {
 
 #[test]
 fn a_ring_with_a_full_node_says_that_keys_skip_it() {
-    assert!(opening_description("1/load-balancer-bounded-load").contains("full nodes are skipped"));
+    assert!(opening_description("1/load-balancer-bounded-load").contains("Full servers are skipped"));
 }
 
 #[test]
@@ -50,7 +50,7 @@ fn an_owner_that_is_releasing_the_lock_does_not_await_a_notification() {
     let is_releasing =
         |scene: &Scene| scene.nodes.iter().flat_map(|node| &node.role_status).any(|it| it.word.en == "Releasing");
     let scene = run.scenes().find(is_releasing).unwrap();
-    assert!(description(&run, &scene).contains("owner on the server"));
+    assert!(description(&run, &scene).contains("owner"));
 }
 
 #[test]

@@ -137,7 +137,7 @@ pub struct Try {
     /// The node that the picture marks with the outcome's colour.
     pub focus: Option<String>,
     /// The messages that explain its result, each as its sender, kind and receiver. The picture keeps the latest of each.
-    pub(crate) decisive: Vec<[String; 3]>,
+    pub decisive: Vec<[String; 3]>,
     /// The properties that failed when it was written, if it says.
     pub fails: Option<Vec<&'static str>>,
     /// For a sandbox's test: rows that the picture has at the end, such as `p1: stock = 99`.

@@ -45,10 +45,10 @@ fn servers(system: &System) -> Option<(NodeId, Option<NodeId>)> {
 }
 
 impl QueueStage {
-    /// `None` for a service of several nodes, and where an author has placed the nodes.
+    /// `None` for a service of several nodes, and where an author has placed the nodes or hidden the service.
     pub fn of(run: &ShownRun, system: &System, field: Area, hidden: &[NodeId]) -> Option<QueueStage> {
         let has_grid = run.composition().authored.is_some_and(|authored| authored.has_grid);
-        let (service, store) = servers(system).filter(|_| !has_grid)?;
+        let (service, store) = servers(system).filter(|(service, _)| !has_grid && !hidden.contains(service))?;
 
         let mut area = field;
         let mut slots = vec![Slot::UNPLACED; system.icons.len()];

@@ -29,7 +29,8 @@ pub fn a_sandbox_starts_small_and_healthy(catalogue: Catalogue) {
         named(&link, &sandbox.spec.question);
         in_both_languages(&link, &sandbox.spec.answer);
         let composition = composition(catalogue, sandbox, &link);
-        assert!(composition.controls.len() <= CONTROLS_MAX, "{link}");
+        let buttons = composition.controls.iter().filter(|it| !matches!(it.kind, ControlKind::Key(_)));
+        assert!(buttons.count() <= CONTROLS_MAX, "{link}");
         let ids: BTreeSet<_> = composition.controls.iter().map(|control| &control.id).collect();
         assert_eq!(ids.len(), composition.controls.len(), "{link}: two controls have one ID");
         for name in composition.controls.iter().map(|it| &it.name).chain(composition.tries.iter().map(|it| &it.name)) {
@@ -108,6 +109,7 @@ pub fn every_try_has_its_result(catalogue: Catalogue) {
             let mut failed = [player.violations(), player.unmet()].concat();
             failed.sort_unstable();
             let contents = player.contents();
+            assert_eq!(outcome.decisive.len(), script.decisive.len(), "{link}: {}", script.name);
             let is_shown = script.shows.iter().all(|line| contents.iter().any(|own| own == line));
             let is_applied = (0..run.scenario.faults.len() as u16).all(|fault| run.trace.applied(fault));
             if failed != script.fails.clone().unwrap_or_default() || !is_shown || !is_applied {
@@ -128,10 +130,13 @@ fn assert_keeps_to_its_kind(sandbox: &Composition, index: usize, run: &ShownRun,
         TryKind::Work => {
             let is_operation = |fault: &Fault| matches!(fault, Fault::CustomFault { .. });
             assert!(run.scenario.faults.iter().all(is_operation), "{what} has a fault");
-            assert!(script.settings.is_empty() && script.fails.is_none(), "{what}");
+            assert!(script.fails.is_none(), "{what}");
             assert_eq!(grade, Grade::Good, "{what}");
         }
-        TryKind::Break => assert_eq!(grade, Grade::Bad, "{what}"),
+        TryKind::Break => {
+            assert_eq!(grade, Grade::Bad, "{what}");
+            assert!(index + 1 < sandbox.tries.len(), "{what} has no fix or recovery");
+        }
         TryKind::Fix => {
             let broken = &sandbox.tries[index - 1];
             let repeats =

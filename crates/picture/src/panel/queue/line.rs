@@ -204,13 +204,15 @@ impl Reader<'_> {
 
     fn of_holder(&self, holder: &Holder) -> Place {
         let place = self.place(holder.node, Role::Holder);
-        let overtaken = holder.overtaken;
         let state = if self.is_down(holder.node) {
             Some(([Text::new("crashed, holds the lock", "已宕机，仍持有锁"), Text::new("crashed", "已宕机")], "wrong"))
-        } else if overtaken > 0 && !self.is_ordered {
-            state(say!("overtook {overtaken}", "插队超过 {overtaken} 个"), "waiting")
+        } else if holder.overtaken > 0 && !self.is_ordered {
+            state(Text::new("overtook", "插队"), "waiting")
         } else if place.is_woken {
             Some(([Text::new("gets the lock", "拿到锁"), Text::new("gets it", "拿到锁")], "good"))
+        } else if !holder.believes {
+            // Its grant or its release is in flight, or it has restarted.
+            Some(([Text::new("owner on the server", "服务端记为持有者"), Text::new("owner", "持有者")], "key"))
         } else {
             None
         };
@@ -244,9 +246,10 @@ impl Reader<'_> {
         }
         if let Some(holder) = self.holder().filter(|holder| holder.overtaken > 0 && !self.is_ordered) {
             let count = holder.overtaken;
+            let waiters = if count == 1 { "waiter" } else { "waiters" };
             let rest = [
-                say!("overtook {count} who had waited longer", "比 {count} 个先来的客户端更早拿到锁"),
-                say!("overtook {count}", "插队超过 {count} 个"),
+                say!("overtook {count} {waiters} who came earlier", "比 {count} 个先来的客户端更早拿到锁"),
+                say!("overtook {count} {waiters}", "插到 {count} 个等待者前面"),
             ];
             return Headline { strong: self.run.topology.display_name(holder.node), class: "", rest };
         }
@@ -270,8 +273,8 @@ impl Reader<'_> {
                 say!("{refusals} refusals", "被拒 {refusals} 次")
             };
             let rest = [
-                Text::new("and no queue: the next to ask wins", "没有队列，谁赶上谁拿到锁"),
-                Text::new("and no queue", "没有队列"),
+                Text::new("among the waiters, who have no queue", "（等待者合计），它们没有队列"),
+                Text::new("among the waiters", "（等待者合计）"),
             ];
             return Headline { strong, class: "", rest };
         }

@@ -14,7 +14,7 @@ use faultline_text::say;
 
 /// The usual and the least height with the clients, and that of a strip.
 pub(crate) const HEIGHT_PX: f64 = 286.0;
-const HEIGHT_PX_MIN: f64 = 232.0;
+const HEIGHT_PX_MIN: f64 = 196.0;
 pub(crate) const COMPACT_PX: f64 = 64.0;
 const HEADLINE_PX: f64 = 32.0;
 const BAND_PX: f64 = 54.0;

@@ -176,7 +176,8 @@ impl Buckets {
         svg::rect(&mut canvas.svg, "sought", column, 10.0);
 
         if lookup.is_typed && self.has_names(placed) {
-            let (centre, size) = self.slot(placed, column, owned_by(placed, owner).count());
+            let place = owned_by(placed, owner).take_while(|key| placed.keys.labels[*key] != lookup.label).count();
+            let (centre, size) = self.slot(placed, column, place);
             let label = words::labelled(placed.ring, &lookup.label, lookup.hash);
             canvas.svg += &svg::moved(&chip(None, false, size, &[&label]), centre.x, centre.y);
         }

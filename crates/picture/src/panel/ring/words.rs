@@ -67,7 +67,9 @@ pub(super) fn of_placement(canvas: &Canvas, Placed { ring, keys: all, placement 
     let count = ring.owners.iter().filter(|owner| owner.available).count();
     let total = placement.now.len();
     let Some(moved) = placement.moved(ring).map(|moved| moved.keys) else {
-        let rule = if !placement.arcs.is_empty() {
+        let rule = if ring.owners.iter().any(|owner| owner.full) {
+            Text::new("Full servers are skipped", "跳过已满的服务器")
+        } else if !placement.arcs.is_empty() {
             Text::new("A key belongs to the next server clockwise", "key 归顺时针方向的下一台服务器")
         } else if all.hashes.is_empty() {
             Text::NONE

@@ -27,7 +27,7 @@ fn restarted_nodes_recover_the_pool_and_keep_serving() {
     }
     assert_eq!(player.field("b1", "keys moved"), "3 of 12");
 
-    player.press("Look up a key").watch(6.0);
+    player.press("Send a request").watch(6.0);
     assert_eq!((player.field("c", "succeeded").as_str(), player.unmet()), ("1", vec![]));
 }
 

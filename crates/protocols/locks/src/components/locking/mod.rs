@@ -215,7 +215,7 @@ pub mod property {
     )
     .so_far("A crashed client still holds the lock", "宕机的客户端仍持有锁")
     .broken("A crashed client still holds the lock", "宕机的客户端一直持有锁")
-    .held("No crashed client holds the lock", "宕机的客户端均未持有锁")
+    .held("No crashed client holds the lock", "锁不在宕机的客户端手里")
     .source("Redis documentation, Distributed locks: deadlock free");
     pub const CONTENDED: PropertySpec = sometimes(
         "contended",
