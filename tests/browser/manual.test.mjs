@@ -83,3 +83,24 @@ test("the front page links to the source only if the build was given its URL", a
     await own.close();
   }
 });
+
+test("an essay's figures play at the width of a phone and of a column, and its source is the file", async () => {
+  for (const [folder, width, colorScheme] of [["consistent-hashing/", 390, "dark"], ["distributed-locks/zh/", 712, "light"]]) {
+    const visit = await open(browser, `${site.url}manual/examples/${folder}`, { viewport: { width, height: 800 }, colorScheme });
+    const figures = await visit.page.locator("fault-line").all();
+    assert.equal(figures.length, 6);
+    for (const figure of figures) {
+      await figure.scrollIntoViewIfNeeded();
+      const frame = figure.frameLocator("iframe");
+      await frame.locator("[data-node]").first().waitFor();
+      assert.ok((await frame.locator(":is(button, input):visible").count()) > 0);
+      assert.ok(await frame.locator("html").evaluate((root) => root.scrollWidth <= root.clientWidth));
+    }
+
+    const [download] = await Promise.all([visit.page.waitForEvent("download"), visit.page.locator("a[download]").click()]);
+    const source = new URL(`../../examples/${download.suggestedFilename()}`, import.meta.url);
+    assert.equal(await readFile(await download.path(), "utf8"), await readFile(source, "utf8"));
+    visit.assertQuiet();
+    await visit.close();
+  }
+});

@@ -62,8 +62,8 @@ test("a key walks to its owner: on pointing, by the keys, and told as it is draw
 
     // Each moved key is a filled dot, here and next to the messages.
     assert.equal(await page.locator(".ring .dot.moved").count(), before.length);
-    assert.equal(await page.locator("#flow .inset .dot.moved").count(), before.length);
-    assert.match(await page.locator("#flow .paper").getAttribute("aria-description"), new RegExp(`^${before.length} of 12, keys moved`));
+    assert.equal(await page.locator("#flow .inset rect.asks").count(), before.length);
+    assert.match(await page.locator("#flow .paper").getAttribute("aria-description"), new RegExp(`^${before.length} of 12 keys`));
 
     const box = await page.locator(".ring .circle").boundingBox();
     await page.mouse.move(box.x + box.width / 2, box.y + box.height * 0.9);

@@ -46,13 +46,12 @@ fn assert_run_is_drawn(id: &str, card: &str, run: &ShownRun) {
     };
 
     let has_bars = key == "charts" && subject.contains("<rect class=\"activation");
-    let has_owners = key == "ring" && subject.contains("<path class=\"hatch");
-    assert_marks(id, subject, if has_bars || has_owners { &[("text", "key")] } else { marks });
+    assert_marks(id, subject, if has_bars { &[("text", "key")] } else { marks });
     if key == "nodes" {
         assert!(subject.contains(" class=\"body"), "{id}: no node has a shape");
     }
     if key == "ring" {
-        assert!(subject.contains("class=\"arc ") || subject.contains("class=\"dot "), "{id}: no arcs or keys");
+        assert!(subject.contains("class=\"arc ") || subject.contains("class=\"mark tint"), "{id}: no arcs or buckets");
     }
     if stage::suited_to(run) == Picture::Steps {
         assert_marks(id, steps, STEPS_MARKS);

@@ -90,8 +90,26 @@ fn a_release_wakes_the_next_waiter_or_the_whole_herd() {
 fn every_lock_can_add_a_client_that_asks_for_it() {
     for lock in ["redis-lock", "redlock", "memcached-lock"] {
         let mut player = Player::open(KNOWN, &format!("1/{lock}-sandbox"));
-        player.press("Add a client").watch(2.0).press("Add a client").watch(2.0);
-        assert_eq!(player.status("c4"), "Waiting", "{player}");
+        player.press("Add a client").watch(2.0).press("Add a client");
+        assert_eq!(player.status("c4"), "Acquiring", "{player}");
+    }
+}
+
+#[test]
+fn the_front_pages_tries_show_only_the_lock_and_the_writes() {
+    for index in 0..3 {
+        let Player { run, now, .. } = Ending::of("redis-lock", index).player;
+        let mut observer = Observer::default();
+        let mut kinds = BTreeSet::new();
+        for event in run.trace.event_at(run.warmed_up())..=run.trace.event_at(now) {
+            let mut moment = observer.moment(&run, event);
+            moment.trim_for(&run, &run.composition().tries[index]);
+            kinds.extend(moment.flights.iter().map(|flight| run.trace.message(flight.message).name.kind));
+        }
+        assert!(
+            kinds.contains("write") && !kinds.iter().any(|it| it.contains("subscribe") || it.contains("renew")),
+            "{kinds:?}"
+        );
     }
 }
 

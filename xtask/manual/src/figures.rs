@@ -41,7 +41,7 @@ impl Figure {
     pub fn html(&self, links: &Links, description: &str) -> Markup {
         html! {
             fault-line lang=(links.page.language()) {
-                a href=(links.in_site(&format!("#{}", self.link))) { img src=(self.file) alt=(description) loading="lazy"; }
+                a href=(links.in_site(&format!("#{}", self.link))) { img src=(self.file) alt=(description); }
             }
         }
     }

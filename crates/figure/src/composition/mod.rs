@@ -138,6 +138,8 @@ pub struct Try {
     pub focus: Option<String>,
     /// The messages that explain its result, each as its sender, kind and receiver. The picture keeps the latest of each.
     pub decisive: Vec<[String; 3]>,
+    /// The kinds of message that its picture does without.
+    pub(crate) without: Vec<String>,
     /// The properties that failed when it was written, if it says.
     pub fails: Option<Vec<&'static str>>,
     /// For a sandbox's test: rows that the picture has at the end, such as `p1: stock = 99`.

@@ -16,8 +16,9 @@ use faultline_text::{Text, say};
 
 /// Those of the top level.
 pub const KEYS: [&str; 9] = ["hide", "grid", "zone", "controls", "try", "beside", "warm-up", "outage", "traffic"];
-const TRY_KEYS: [&str; 13] = [
-    "kind", "name", "set", "beside", "repeat", "step", "ends", "about", "focus", "decisive", "result", "fails", "shows",
+const TRY_KEYS: [&str; 14] = [
+    "kind", "name", "set", "beside", "repeat", "step", "ends", "about", "focus", "decisive", "without", "result",
+    "fails", "shows",
 ];
 const STEP_KEYS: [&str; 10] = ["wait", "say", "for", "do", "crash", "restart", "pause", "partition", "then", "inject"];
 const ITEMS_MAX: usize = 64;
@@ -301,6 +302,7 @@ impl<'a> Reader<'a> {
                     .get("decisive")
                     .map_or(Ok(Vec::new()), |names| names.each(|name| self.message(name)))?,
                 fails: entry.get("fails").map(|ids| ids.each(|id| self.property(id))).transpose()?,
+                without: entry.words_of("without")?,
                 shows: entry.words_of("shows")?,
             });
         }

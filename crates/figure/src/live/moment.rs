@@ -5,6 +5,7 @@ use super::captions::{Caption, Captions};
 use super::controls::Controls;
 use super::timers::{Countdown, Timers};
 use crate::ShownRun;
+use crate::composition::Try;
 use crate::story::term;
 use faultline_protocol::card::MessageLabel;
 use faultline_scenario::Scenario;
@@ -62,6 +63,21 @@ pub struct Moment {
 }
 
 impl Moment {
+    /// Leaves out the messages that a try does without, and their responses, unless a fault hits them.
+    pub fn trim_for(&mut self, run: &ShownRun, script: &Try) {
+        let trace = &run.trace;
+        let is_listed = |message| script.without.iter().any(|kind| kind == trace.message(message).name.kind);
+        self.flights.retain(|flight| {
+            let Message { name, sent, .. } = trace.message(flight.message);
+            let is_response = match trace.event(trace.event_of(*sent)).kind {
+                StepKind::Deliver(request) => is_listed(request) && trace.message(request).name.from == name.to,
+                _ => false,
+            };
+            let is_hit = run.scenario.faults.iter().any(|fault| fault.message() == Some(*name));
+            is_hit || !(is_listed(flight.message) || is_response)
+        });
+    }
+
     /// Without the messages to and from these nodes.
     #[must_use]
     pub fn without(&self, run: &ShownRun, nodes: &[NodeId]) -> Moment {

@@ -111,6 +111,7 @@ impl Playback {
         } else if self.event != player.cursor {
             self.event = player.cursor;
             (self.moment, self.toolbar) = observe(&mut self.observer, &self.run, self.event, self.tools);
+            self.trim_moment();
             if !keeps_time {
                 self.position_ms = self.pace.position_of(known_time(player));
             }
@@ -282,6 +283,13 @@ impl Playback {
         self.stop = guide.as_ref().filter(|it| it.leads(&self.run)).and_then(|it| it.stop(&self.run, &self.pace));
         self.guide = guide;
         self.waited_ms = 0.0;
+        self.trim_moment();
+    }
+
+    fn trim_moment(&mut self) {
+        if let Some(guide) = &self.guide {
+            self.moment.trim_for(&self.run, guide.script());
+        }
     }
 
     /// Simulates the run that stands beside this one, and keeps the time on the clock that they share.

@@ -130,7 +130,7 @@ fn assert_keeps_to_its_kind(sandbox: &Composition, index: usize, run: &ShownRun,
         TryKind::Work => {
             let is_operation = |fault: &Fault| matches!(fault, Fault::CustomFault { .. });
             assert!(run.scenario.faults.iter().all(is_operation), "{what} has a fault");
-            assert!(script.fails.is_none(), "{what}");
+            assert!(script.settings.is_empty() && script.fails.is_none(), "{what}");
             assert_eq!(grade, Grade::Good, "{what}");
         }
         TryKind::Break => {

@@ -63,7 +63,10 @@ impl Side<'_> {
     }
 
     fn shot(&mut self, figure: &Figure, event: EventIndex, now: Instant) -> (Shot, Moment) {
-        let moment = self.observer.moment(self.run, event);
+        let mut moment = self.observer.moment(self.run, event);
+        if let Some(played) = figure.played {
+            moment.trim_for(self.run, played.guide.script());
+        }
         self.stage.mark(figure.outcome_in(self.run, now).as_ref());
         (self.stage.shot(self.run, &self.run.scene(event), &moment), moment)
     }
