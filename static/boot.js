@@ -184,7 +184,7 @@
     const ofProgram = /[/=]own\b/.test(link) ? pages.own : [];
     const needed = withNeeds(own, named(link), called(...(pages[id] ?? []), ...ofProgram));
     if (figureList) {
-      if (!isComposed(link)) return withNeeds(needed, called("story", "later", "database"));
+      if (!isComposed(link)) return withNeeds(needed, called("story", "later", "language", "database"));
       // A sandbox's part has all that it needs.
       const sandbox = id.endsWith("-sandbox") && own.at(-1)?.needs.map((number) => parts[number]).find(({ name }) => name.endsWith(".sandbox"));
       return sandbox ? [sandbox] : withNeeds(needed, called("story"));
