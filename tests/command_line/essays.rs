@@ -20,11 +20,14 @@ enum Deed {
     /// Follow its tries.
     Follow,
     Look,
+    /// Read its steps.
+    Read,
 }
 
-const ESSAYS: [(&str, [Deed; 6]); 2] = [
-    ("consistent-hashing", [Deed::Look, Deed::Use, Deed::Look, Deed::Use, Deed::Reshuffle, Deed::Use]),
-    ("distributed-locks", [Deed::Use, Deed::Follow, Deed::Follow, Deed::Follow, Deed::Use, Deed::Use]),
+const ESSAYS: [(&str, &[Deed]); 3] = [
+    ("consistent-hashing", &[Deed::Look, Deed::Use, Deed::Look, Deed::Use, Deed::Reshuffle, Deed::Use]),
+    ("distributed-locks", &[Deed::Use, Deed::Follow, Deed::Follow, Deed::Follow, Deed::Use, Deed::Use]),
+    ("double-refund", &[Deed::Look, Deed::Read, Deed::Follow]),
 ];
 
 /// The texts of the picture in a post's column.
@@ -45,6 +48,10 @@ fn seen(link: &str, deed: Deed, language: Language) -> String {
     let mut pictures = vec![picture(&player, language)];
     match deed {
         Deed::Look => {}
+        Deed::Read => {
+            let rows = &player.run.outline().rows;
+            pictures = rows.iter().map(|row| row.sentence.in_language(language).to_owned()).collect();
+        }
         Deed::Use => {
             let tools = Observer::default().controls(&player.run, player.event()).listed();
             let choice = tools[0].choices().last().unwrap();
@@ -61,6 +68,16 @@ fn seen(link: &str, deed: Deed, language: Language) -> String {
                 player.follow(index, &mut |player, stop| {
                     assert!(stop.outcome.as_ref().is_none_or(|it| it.is_as_recorded), "try {index} of {link}");
                     assert!(stop.choice.is_some() || stop.outcome.is_some(), "try {index} of {link} is stuck");
+                    // The run beside it has the same inputs.
+                    let mut beside = player.run.scenario.clone();
+                    for (key, value) in &player.run.composition().tries[index].beside {
+                        beside.set(key, *value);
+                    }
+                    if beside != player.run.scenario {
+                        let mut twin = Player::open(catalogue, &Link::of(beside).to_string());
+                        twin.now = player.now;
+                        pictures.push(picture(&twin, language));
+                    }
                     pictures.push(picture(player, language));
                 });
             }
@@ -81,7 +98,7 @@ fn every_number_in_an_essay_is_in_its_figure() {
             assert_eq!((code, err.as_str(), links.lines().count()), (FINE, "", deeds.len()), "{path}");
 
             let essay = fs::read_to_string(&path).unwrap();
-            let mut figures = links.lines().zip(deeds);
+            let mut figures = links.lines().zip(deeds.iter().copied());
             for section in essay.split("\n## ") {
                 let figure = section.contains("```").then(|| figures.next().unwrap());
                 let all = figure.map_or(String::new(), |(link, deed)| seen(link, deed, language));
@@ -91,7 +108,8 @@ fn every_number_in_an_essay_is_in_its_figure() {
                 for (index, piece) in prose.split("**").enumerate() {
                     if index % 2 == 0 {
                         let mut numbers = piece.match_indices(|letter: char| letter.is_ascii_digit());
-                        let stray = numbers.find(|(at, _)| !piece[..*at].ends_with(client));
+                        let stray = numbers
+                            .find(|(at, _)| ![client, "Worker "].iter().any(|name| piece[..*at].ends_with(name)));
                         problems.extend(stray.map(|_| format!("{path}: a number is not in bold: {piece}")));
                     } else if let Some((_, after)) = rest.split_once(piece) {
                         rest = after;

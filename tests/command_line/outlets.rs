@@ -99,7 +99,7 @@ fn cases() -> Vec<Case> {
             &["Try our lock"],
             "",
         ),
-        case("composed", &format!("{program}&figure.controls=scrubber"), Picture::Live, &["shop", "bank"], &[], ""),
+        case("composed", &format!("{program}&figure.controls=scrubber"), Picture::Live, &["Shop", "Bank"], &[], ""),
         case("composed pair", &composed_pair(), Picture::Live, &["Client 1", "Redis"], &["Fence it"], ""),
     ]
 }

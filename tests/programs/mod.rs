@@ -17,6 +17,7 @@ mod duplicates;
 mod examples;
 mod exceptions;
 mod familiar_calls;
+mod figures;
 mod fixes;
 mod folder;
 mod grades;

@@ -171,7 +171,11 @@ impl Description {
         let CustomFault { key, name, arguments, .. } = custom_fault;
         let arguments = arguments.iter().map(|argument| format!(".<{}>", argument.key));
         let key = once((*key).to_owned()).chain(arguments).collect::<String>();
-        writeln!(out, "  {key:<28} {name} ({})", self.targets(custom_fault).join(", "))
+        let targets = self.targets(custom_fault);
+        if targets.is_empty() && self.protocol.source().is_some() {
+            return Ok(());
+        }
+        writeln!(out, "  {key:<28} {name} ({})", targets.join(", "))
     }
 
     fn nodes(&self) -> impl Iterator<Item = &'static str> {

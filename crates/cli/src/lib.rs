@@ -27,6 +27,7 @@ mod counterexample;
 mod default_search;
 mod describe;
 mod designs;
+mod diagram;
 mod exercises;
 mod explore;
 mod export;
@@ -199,6 +200,10 @@ fn execute(
     let link = || open(catalogue, arguments.value::<String>("scenario"));
     let searchable = || open_searchable(catalogue, arguments.value::<String>("scenario"));
     let is_sql = || sql::is_named(arguments.value::<String>("scenario"));
+    if let Ok(Some(scenario)) = arguments.try_get_one::<String>("scenario") {
+        diagram::write_notices(scenario, err)?;
+    }
+
     match name {
         "run" if is_sql() => sql::run(arguments, out),
         "sweep" if is_sql() => sql::sweep(arguments, out),

@@ -1,5 +1,6 @@
 //! Programs on the command line: `.py` files in place of links, `faultline link` and `faultline source`.
 
+use super::diagram::{self, Converted};
 use super::{Conclusion, Failure, help, input, options};
 use clap::Command;
 use faultline_scenario::Scenario;
@@ -13,6 +14,8 @@ use std::io::Write;
 pub(super) fn link_command() -> Command {
     Command::new("link").about("Print the link of a program, a SQL file or a scenario").arg(options::scenario_or_sql()).after_help(help::notes(
         "A program's link carries its source. Append it to the page's URL after a `#` to open it in the playground.\n\
+         A Mermaid sequence diagram in a `.mmd` file is converted into a program. In `flow.mmd?twice=3&lost=5`,\n\
+         message 3 must not happen twice, and message 5 must not be lost.\n\
          A Markdown file gives one link for each marked block: that of its counterexample, if it is marked `fails`.",
         &[("Print the link of the playground's first example, with a fault", "link '1/own?drop=bank:charge-reply:api'")],
     ))
@@ -46,19 +49,19 @@ pub(super) fn is_program(file: &str) -> bool {
     file.to_ascii_lowercase().ends_with(".py")
 }
 
-/// The link for `file.py` or `file.py?query`; `None` for any other argument.
+/// The link for `file.py` or `file.mmd`, which a query may follow; `None` for any other argument.
 pub(super) fn link_of_file(argument: &str) -> Result<Option<String>, Failure> {
     let (file, query) = argument.split_once('?').unwrap_or((argument, ""));
-    if !is_program(file) {
-        return Ok(None);
-    }
-
-    let text = input::read(file).map_err(Failure::Input)?;
+    let (text, query) = match diagram::of_argument(argument)? {
+        Some(Converted { source, query, .. }) => (source, query),
+        None if is_program(file) => (input::read(file).map_err(Failure::Input)?, query.to_owned()),
+        None => return Ok(None),
+    };
     let code = code_of(&text).map_err(|errors| {
         let diagnostics: Vec<String> = errors.iter().map(|error| diagnostic(file, &text, 0, 0, error)).collect();
         Failure::Input(diagnostics.join("\n"))
     })?;
-    Ok(Some(link_of_code(code, query)))
+    Ok(Some(link_of_code(code, &query)))
 }
 
 /// An error as compilers print it. In its file, the source follows the line `fence` and is indented by `indentation`.

@@ -141,7 +141,7 @@ pub fn compile(document: &Document, source: &str) -> Result<String> {
     let fields = list(fields, |(name, code)| Ok(format!("{name}: {code}")))?;
     Ok(format!(
         "const ID: &str = {:?};\n\
-         static DESCRIPTION: Description = Description {{ {fields}, measures: MEASURES, entries: ENTRIES, annotations: ANNOTATIONS }};\n",
+         static DESCRIPTION: Description = Description {{ {fields}, measures: MEASURES, entries: ENTRIES, sandboxes: SANDBOXES, annotations: ANNOTATIONS }};\n",
         document.folder().replace('_', "-")
     ))
 }

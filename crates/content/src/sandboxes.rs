@@ -17,10 +17,9 @@ use std::collections::BTreeMap;
 
 const OWN_KEYS: [&str; 5] = ["title", "hint", "subjects", "about", "run"];
 
-/// Empty if the protocol has no sandbox.
 pub fn compile(root: Node, compiler: &mut Compiler) -> Result<String> {
     let all = list(root.entries_of("sandbox")?, |(id, node)| sandbox(id, node, compiler))?;
-    Ok(if all.is_empty() { all } else { format!("pub static SANDBOXES: &[Sandbox] = &[{all}];\n") })
+    Ok(format!("#[allow(dead_code)] pub static SANDBOXES: &[Sandbox] = &[{all}];\n"))
 }
 
 /// The table from subjects to their sandboxes.

@@ -120,6 +120,6 @@ fn a_puzzle_is_not_solved_by_a_fault_that_its_design_excludes_and_needless_fault
     let excluded = attempt("crash=bank@50s");
     assert!(excluded.solved.is_none() && excluded.headline.en.contains("does not allow"), "{excluded:?}");
     let stays_down = Attempt::of(&format!("{}&crash=api@2ms", TRACKS[0].puzzle().link(Language::English)), 1).unwrap();
-    assert!(stays_down.detail.en.starts_with("api stays down"), "{stays_down:?}");
+    assert!(stays_down.detail.en.starts_with("API stays down"), "{stays_down:?}");
     assert_eq!(attempt("pause=api@50s+1s").headline.en, "Solved with 2 faults. It can be done with 1");
 }

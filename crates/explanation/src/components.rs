@@ -76,11 +76,6 @@ pub fn access(system: &System, request: &Message) -> Option<Access> {
     Some(Access { place, is_read: system.is_read(Item::message(&*request.payload)?, node) })
 }
 
-/// "PostgreSQL" or "MySQL".
-pub fn engine(system: &System, node: u8) -> Option<&'static str> {
-    Some(system.nodes.get(usize::from(node))?.schema.as_ref()?.engine.name())
-}
-
 /// Whether any transaction among these messages may read uncommitted rows of a database.
 pub fn has_dirty_reads(system: &System, node: u8, messages: &[Message]) -> bool {
     let default = system.nodes[usize::from(node)].schema.as_ref().map(|schema| schema.isolation);

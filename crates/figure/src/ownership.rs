@@ -116,8 +116,13 @@ fn clients(run: &ShownRun, icons: &[Icon]) -> Vec<NodeId> {
         return coordinators;
     }
 
-    // A program declares no roles. Its nodes that make calls and serve none act as clients.
-    if run.scenario.protocol.source().is_some() {
+    // A program declares no roles. Its nodes compete if they take locks, or else if they make calls and serve none.
+    if let Some(source) = run.scenario.protocol.source() {
+        let takers = source.lock_takers(&run.scenario.values);
+        if takers.len() > 1 {
+            return takers;
+        }
+
         let mut callers = with_icon(icons, Icon::Server);
         callers.retain(|node| only_calls(run, *node));
         if callers.len() > 1 || clients.is_empty() {

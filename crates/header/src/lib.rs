@@ -45,7 +45,7 @@ pub static MENU: [(Entry, &[Entry]); 4] = [
 ];
 
 /// The front page's three ways in, and what each has.
-pub static WAYS: [(Entry, Text); 3] = [
+pub static WAYS: [(Entry, Text); 4] = [
     (
         Entry { name: Text::new("Learn the fundamentals", "按面试路线学基础"), target: PATH },
         Text::new(
@@ -70,7 +70,7 @@ pub static WAYS: [(Entry, Text); 3] = [
 ];
 
 /// The front page's tools, and what each is for.
-pub static TOOLS: [(Entry, Text); 7] = [
+pub static TOOLS: [(Entry, Text); 8] = [
     (
         PLAYGROUND,
         Text::new(
@@ -94,6 +94,12 @@ pub static TOOLS: [(Entry, Text); 7] = [
             target: Target::Page("manual/examples/distributed-locks"),
         },
         Text::new("Another, from SETNX to ZooKeeper.", "另一篇，从 SETNX 讲到 ZooKeeper。"),
+    ),
+    (
+        Entry {
+            name: Text::new("A post-mortem", "故障复盘"), target: Target::Page("manual/examples/double-refund")
+        },
+        Text::new("From a Mermaid diagram to a bug and its fix.", "从 Mermaid 时序图到 bug 及其修复。"),
     ),
     (MANUAL, Text::new("Embedding, the command line and CI.", "嵌入、命令行和 CI。")),
 ];

@@ -29,6 +29,8 @@ thread_local! {
 pub struct Failure {
     pub line: u16,
     pub why: Text,
+    /// The fields that it has read, each with its node.
+    pub read: Vec<(u8, Symbol)>,
     /// Whether a limit of the interpreter stopped the evaluation, so that the property may well be true.
     pub is_limit: bool,
     /// The input error, if that limit is a feature which the language lacks.
@@ -130,6 +132,20 @@ impl System {
     /// Whether a node may call `wait_until`.
     pub fn may_wait_until(&self, node: u8) -> bool {
         self.code_of(node).iter().any(|op| matches!(op, Op::Park))
+    }
+
+    /// Whether a node's code has a `set` with `nx` and a TTL, which takes a lock on a Redis.
+    pub fn may_take_lock(&self, node: u8) -> bool {
+        let module = &self.module;
+        let has =
+            |site: u16, option| module.sites[usize::from(site)].keywords.iter().any(|it| module.name(*it) == option);
+        let takes_lock = |op: &Op| match *op {
+            Op::Method(name, site) => {
+                module.name(name) == "set" && has(site, "nx") && (has(site, "px") || has(site, "ex"))
+            }
+            _ => false,
+        };
+        self.component(node).is_none() && self.code_of(node).iter().any(takes_lock)
     }
 
     /// Whether one of the program's own nodes has a `main` or an action.
@@ -242,11 +258,13 @@ impl System {
             self.probes.properties[index].observe(heap, &observer.read, value);
         }
 
+        let read = || observer.read.iter().map(|(node, name, _)| (*node, *name)).collect();
         let message = match stop {
             Stop::Returned(value) if heap.truth(value) => return Ok(used_time),
             // Nothing shows why a state has not been reached yet.
             Stop::Returned(_) if property.kind == PropertyKind::Sometimes => {
-                return Err(Failure { line: observer.line, why: Text::NONE, is_limit: false, unmodelled: None });
+                let line = observer.line;
+                return Err(Failure { line, why: Text::NONE, read: Vec::new(), is_limit: false, unmodelled: None });
             }
             Stop::Returned(_) | Stop::Suspended => String::new(),
             Stop::Uncaught(Exception::Raised(raised), at)
@@ -265,7 +283,7 @@ impl System {
                     "{name}() 在第 {line} 行出错：{message:#}"
                 );
                 let unmodelled = heap.is_unmodelled.get().then_some(error);
-                return Err(Failure { line, why, is_limit: heap.has_reached_limit(), unmodelled });
+                return Err(Failure { line, why, read: read(), is_limit: heap.has_reached_limit(), unmodelled });
             }
         };
 
@@ -281,7 +299,7 @@ impl System {
         } else {
             say!("line {line} is false: {details}", "第 {line} 行不成立：{details}")
         };
-        Err(Failure { line, why, is_limit: false, unmodelled: None })
+        Err(Failure { line, why, read: read(), is_limit: false, unmodelled: None })
     }
 }
 

@@ -65,7 +65,7 @@ fn the_svg_names_the_nodes_and_escapes_its_title() {
             extras: Extras::default(),
         };
         let svg = svg::write(flow, &view);
-        for expected in [">client<", ">bank<", "1 &lt; 2"] {
+        for expected in [">Client<", ">Bank<", "1 &lt; 2"] {
             assert!(svg.contains(expected), "{expected}: {svg}");
         }
         assert!(!svg.contains("NaN"), "{svg}");

@@ -37,6 +37,7 @@ pub(crate) fn is_han(letter: char) -> bool {
 fn width_em(letter: char) -> f64 {
     match letter {
         _ if is_han(letter) => 1.0,
+        _ if faultline_text::direction::ISOLATES.contains(&letter) => 0.0,
         'i' | 'j' | 'l' | 'I' | '.' | ',' | ':' | ';' | '\'' | '|' | '!' => 0.32,
         ' ' | '\u{a0}' => 0.32,
         'f' | 't' | 'r' | '(' | ')' | '-' | '/' => 0.42,

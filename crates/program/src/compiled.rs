@@ -222,6 +222,11 @@ impl Source for Compiled {
         picture::full_label(ProgramNode::of(&*topology.nodes[0].node)?.system(), message, usual)
     }
 
+    fn lock_takers(&self, values: &Values) -> Vec<NodeId> {
+        let system = &self.valid_instance(values).system;
+        (0..system.nodes.len() as u8).filter(|node| system.may_take_lock(*node)).map(NodeId).collect()
+    }
+
     fn durations(&self, values: &Values) -> Vec<Span> {
         self.valid_instance(values).system.durations.iter().copied().map(Span::micros).collect()
     }

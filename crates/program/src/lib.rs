@@ -10,7 +10,7 @@
 //! | Module | Job |
 //! | --- | --- |
 //! | `parameters`, `properties` | a program's parameters, properties and actions as a protocol's |
-//! | `picture`, `narration`, `views` | cards, arrow labels, sentences and views, derived from the program itself |
+//! | `titles`, `picture`, `narration`, `views` | names, cards, arrow labels, sentences and views, derived from the program itself |
 //! | [`description`] | the presentation that a catalogue program declares in its `program.toml` |
 //! | [`database`], [`preemption`] | a `Database` in pictures and exports, and races inside its statements |
 //! | [`encoding`], [`examples`] | a source in a link, and the playground's examples |
@@ -24,6 +24,7 @@ mod contents;
 pub mod database;
 pub mod description;
 pub mod examples;
+mod locks;
 mod names;
 mod narration;
 mod node;
@@ -36,6 +37,7 @@ mod program;
 mod properties;
 mod redis;
 pub mod specification;
+mod titles;
 pub mod trace;
 pub mod transport;
 mod views;
@@ -44,11 +46,12 @@ mod warnings;
 pub use compiled::TITLE;
 pub use faultline_lang::VERSION as LANGUAGE_VERSION;
 pub use faultline_lang::limits::SOURCE_BYTES;
-pub use faultline_lang::{Error, Location, System};
+pub use faultline_lang::{Error, Location, System, excerpt};
 pub use names::RECORD;
 pub use node::{Instance, ProgramNode};
 pub use parameters::BUILT_IN_KEYS;
 pub use payload::Item;
 pub use program::{ID, Program, changed_lines, compile, errors};
 pub use properties::NO_ERRORS;
+pub use titles::{LABEL, label_of_method, proper};
 pub use warnings::erased_evidence;

@@ -1,8 +1,9 @@
 //! The names of a program's nodes and messages, which the simulator needs as `&'static str`.
 
-use crate::database;
 use crate::description::{Description, find};
-use faultline_lang::{Body, Component, Message, Module, Symbol, TimerKind};
+use crate::picture::LABEL_MAX;
+use crate::{database, titles};
+use faultline_lang::{Body, Component, Message, Module, Symbol, TimerKind, excerpt};
 use faultline_protocol::Term;
 use faultline_protocol::card::literal;
 use faultline_text::{Text, say};
@@ -75,7 +76,10 @@ impl Kinds {
                 Some(texts) => texts,
                 // Local methods are no messages. A description has all that are.
                 None if description.is_some() || (method == "main" && !module.source.contains(".main(")) => continue,
-                None => (literal(method), Text::new("A call of this method.", "对该方法的调用。")),
+                None => (
+                    literal(excerpt(titles::label_of_method(module, method).unwrap_or(method), LABEL_MAX)),
+                    Text::new("A call of this method.", "对该方法的调用。"),
+                ),
             };
             terms.extend([
                 term(request, name.clone(), gloss),

@@ -4,12 +4,11 @@ use crate::choices;
 use crate::database;
 use crate::node::ProgramNode;
 use crate::payload::Item;
-use crate::picture;
 use crate::properties::stopped;
-use faultline_lang::{Body, TimerKind, Uncaught, Wait, excerpt};
+use crate::{locks, picture, redis, titles};
+use faultline_lang::{Body, Component, TimerKind, Uncaught, Wait, excerpt};
 use faultline_protocol::EventContext;
-use faultline_protocol::card::literal;
-use faultline_sim::trace::{NodeId, StepKind};
+use faultline_sim::trace::{Message, NodeId, StepKind};
 use faultline_text::{Text, say};
 
 /// The most consequences that a sentence lists.
@@ -22,11 +21,6 @@ fn nodes<'a>(context: &EventContext<'a>) -> Option<(&'a ProgramNode, &'a Program
     ProgramNode::of(&*context.before[index]).zip(ProgramNode::of(&*context.after[index]))
 }
 
-/// The name that a user has given to a node, or else its variable. Code, such as `bank.charge`, always has the variable.
-fn name_of(context: &EventContext, node: NodeId) -> Text {
-    context.view().name_or(node, literal(context.name(node)))
-}
-
 /// Whether the event reached the node's process.
 pub fn has_run(context: &EventContext) -> bool {
     nodes(context).is_some_and(|(before, after)| after.report.is_some() && before.reports != after.reports)
@@ -36,31 +30,41 @@ pub fn has_run(context: &EventContext) -> bool {
 pub fn narrate(context: &EventContext) -> Option<Text> {
     let (before, node) = nodes(context)?;
     let system = node.system();
-    let name = name_of(context, context.step().node);
+    let name = context.display_name(context.step().node);
     if let Some(error) = node.process.error().filter(|_| before.process.error().is_none()) {
         return Some(stopped(&name, error));
     }
     let is_ignored = node.report.as_ref().is_some_and(|report| report.is_ignored);
+    let component = system.component(node.me);
+    let consequences = consequences(context, before, node);
     let event = match context.step().kind {
         StepKind::Start => say!("starts", "启动"),
-        StepKind::Durable(_) => say!("syncs to disk", "完成刷盘"),
+        // What the sync completes is the news.
+        StepKind::Durable(_) if !consequences.is_empty() => Text::NONE,
+        StepKind::Durable(_) => say!("has saved its changes", "已保存修改"),
         StepKind::Deliver(index) => {
             let message = context.trace.message(index);
             let sent = Item::message(&*message.payload)?;
-            let from = name_of(context, message.name.from);
-            let callee = context.name(message.name.from);
+            let from = context.display_name(message.name.from);
             let method = system.module.name(sent.method);
-            let (what, _) = picture::message(system, message)?;
+            let what = worded(node, message)?;
             match sent.body {
                 _ if before.process.error().is_some() => {
                     say!("has stopped and ignores {from}", "已出错停止，忽略 {from:#} 的消息")
                 }
+                Body::Request { .. } if component == Some(Component::Queue) => {
+                    let body = system.named_arguments(sent, node.me).into_iter().next().map_or(what, |(_, it)| it);
+                    say!("receives {body} from {from}", "收到 {from:#} 的消息 {body}")
+                }
+                Body::Request { .. } if titles::label_of_method(&system.module, method).is_some() => {
+                    say!("receives {what} from {from}", "收到 {from:#} 的{what}")
+                }
                 Body::Request { .. } => say!("runs {what} for {from}", "为 {from:#} 执行 {what}"),
                 Body::SwitchMaster { .. } => say!("switches to the new primary, {from}", "切换到新主库 {from:#}"),
                 _ if is_ignored => {
-                    say!("ignores a late response from {callee}.{method}", "忽略 {callee}.{method} 迟到的响应")
+                    say!("ignores a late response from {from}", "忽略 {from:#} 迟到的响应")
                 }
-                _ => say!("gets {what} from {callee}.{method}", "收到 {callee}.{method} 的响应 {what}"),
+                _ => say!("gets {what} from {from}", "收到 {from:#} 的响应 {what}"),
             }
         }
         StepKind::Fire(index) => {
@@ -71,13 +75,19 @@ pub fn narrate(context: &EventContext) -> Option<Text> {
                     let method = system.module.name(before.process.task_of(*timer)?.method);
                     say!("starts the background task {method}()", "启动后台任务 {method}()")
                 }
-                Wait::Condition if system.component(node.me) == Some(faultline_lang::Component::Redis) => {
-                    say!("checks for expired keys", "检查过期的键")
+                Wait::Condition if component == Some(Component::Redis) => return Some(expiry(context, before, node)),
+                Wait::Response { .. } if component == Some(Component::Queue) => {
+                    say!("gets no ack in time", "没有按时收到 ack")
                 }
                 Wait::Statement(_) if timer.kind == TimerKind::Sleep => {
                     say!("resumes the preempted statement", "继续执行被抢占的语句")
                 }
                 Wait::Statement(_) => say!("checks for a deadlock", "检测死锁"),
+                Wait::Response { method, .. }
+                    if titles::label_of_method(&system.module, system.module.name(*method)).is_some() =>
+                {
+                    say!("gets no response in time", "等待响应超时")
+                }
                 wait => {
                     let call = system.awaited(wait);
                     say!("times out in {call}", "等待 {call} 超时")
@@ -85,7 +95,7 @@ pub fn narrate(context: &EventContext) -> Option<Text> {
             }
         }
         StepKind::Disconnected(peer) if has_run(context) && !is_ignored => {
-            let peer = name_of(context, peer);
+            let peer = context.display_name(peer);
             say!("loses its connection to {peer}", "与 {peer:#} 的连接断开")
         }
         _ => return None,
@@ -93,14 +103,49 @@ pub fn narrate(context: &EventContext) -> Option<Text> {
     let report = node.report.as_ref().filter(|report| has_run(context) && !report.printed.is_empty());
     let printed = report.map(|report| excerpt(&report.printed.join(" / "), PRINTED_MAX));
     let printed = printed.map(|text| say!("prints “{text}”", "输出“{text}”"));
-    let actions: Vec<Text> = [event]
-        .into_iter()
-        .chain(printed)
-        .chain(consequences(context, before, node).into_iter().take(LISTED_MAX))
-        .collect();
+    let event = Some(event).filter(|event| *event != Text::NONE);
+    let actions: Vec<Text> =
+        event.into_iter().chain(printed).chain(consequences.into_iter().take(LISTED_MAX)).collect();
     let zh = actions.iter().map(|action| &*action.zh).collect::<Vec<_>>().join("，");
     let en = Text::list(actions);
     Some(say!("{name} {en}", "{name:#} {zh}"))
+}
+
+/// A message as a sentence has it: a Redis's command, a quoted label, or else the call.
+fn worded(node: &ProgramNode, message: &Message) -> Option<String> {
+    let system = node.system();
+    let sent = Item::message(&*message.payload)?;
+    let method = system.module.name(sent.method);
+    let (what, _) = picture::message(system, message)?;
+    Some(match (&sent.body, system.component(message.name.to.0)) {
+        (Body::Request { .. }, Some(Component::Redis)) => {
+            redis::command(method, &system.named_arguments(sent, message.name.to.0)).unwrap_or(what)
+        }
+        (Body::Request { .. }, _) if titles::label_of_method(&system.module, method).is_some() => {
+            format!("“{}”", excerpt(&what, PRINTED_MAX))
+        }
+        _ => what,
+    })
+}
+
+/// A timer of a Redis.
+fn expiry(context: &EventContext, before: &ProgramNode, node: &ProgramNode) -> Text {
+    let name = context.display_name(context.step().node);
+    let [old, new] = [before, node].map(|it| it.system().expiries(it.me, it.latest()));
+    let Some((key, _)) = old.iter().find(|(key, _)| new.iter().all(|(own, _)| own != key)) else {
+        return say!("{name} checks for expired keys", "{name:#} 检查过期的 key");
+    };
+
+    match locks::held(before).iter().find(|(lock, _)| lock.key == *key) {
+        Some((lock, _)) => {
+            let owner = context.display_name(lock.owner);
+            say!(
+                "“{key}” expires in {name}, so {owner} no longer holds it",
+                "{name:#} 中的 {key} 过期，{owner:#} 不再持有它"
+            )
+        }
+        None => say!("“{key}” expires in {name}", "{name:#} 中的 {key} 过期"),
+    }
 }
 
 fn consequences(context: &EventContext, before: &ProgramNode, node: &ProgramNode) -> Vec<Text> {
@@ -115,9 +160,11 @@ fn consequences(context: &EventContext, before: &ProgramNode, node: &ProgramNode
         all.push(choices::taken(point.kind, point.taken));
     }
     if report.is_some() && node.process.database().is_some() {
-        all.extend(database::narration::locking(node, &|client| name_of(context, NodeId(client))));
+        all.extend(database::narration::locking(node, &|client| context.display_name(NodeId(client))));
     }
-    let changed = node.shown().iter().zip(before.shown()).filter(|(new, old)| new != old);
+    // A component's command says what it changes, and its card shows that. A Redis's role has no command.
+    let is_told = |field: &str| system.component(node.me).is_none() || field == "role";
+    let changed = node.shown().iter().zip(before.shown()).filter(|(new, old)| new != old && is_told(&new.0));
     all.extend(
         changed.take(LISTED_MAX - 1).map(|((field, value), _)| say!("sets {field} to {value}", "{field} 变为 {value}")),
     );
@@ -125,17 +172,16 @@ fn consequences(context: &EventContext, before: &ProgramNode, node: &ProgramNode
     let mut sends: Vec<(String, bool, Vec<NodeId>)> = Vec::new();
     for effect in context.effects() {
         match effect.kind {
-            StepKind::Write(_) => {
-                all.extend(sends.drain(..).map(|sent| sending(context, sent)));
-                all.push(say!("writes its changes to disk", "把修改写入磁盘"));
-            }
             StepKind::Send(index) if sends.len() <= LISTED_MAX => {
                 let message = context.trace.message(index);
-                let what = picture::message(system, message).unwrap_or_default().0;
+                let what = worded(node, message).unwrap_or_default();
                 let to = message.name.to;
-                if picture::is_statement(system, message) {
-                    let to = name_of(context, to);
-                    all.push(say!("sends {what} to {to}", "向 {to:#} 发送 {what}"));
+                let sent = Item::message(&*message.payload).filter(|it| system.module.name(it.method) == "consume");
+                if system.component(node.me) == Some(Component::Queue)
+                    && let Some((_, body)) = sent.and_then(|sent| system.named_arguments(sent, to.0).into_iter().next())
+                {
+                    let to = context.display_name(to);
+                    all.push(say!("delivers {body} to {to}", "向 {to:#} 投递 {body}"));
                     continue;
                 }
                 match sends.last_mut().filter(|(last, _, receivers)| *last == what && !receivers.contains(&to)) {
@@ -156,11 +202,11 @@ fn consequences(context: &EventContext, before: &ProgramNode, node: &ProgramNode
 fn sending(context: &EventContext, (what, is_request, receivers): (String, bool, Vec<NodeId>)) -> Text {
     match (is_request, &receivers[..], receivers.len()) {
         (true, [to], _) => {
-            let callee = context.name(*to);
-            say!("calls {callee}.{what}", "调用 {callee}.{what}")
+            let to = context.display_name(*to);
+            say!("sends {what} to {to}", "向 {to:#} 发送 {what}")
         }
         (false, [to], _) => {
-            let to = name_of(context, *to);
+            let to = context.display_name(*to);
             say!("returns {what} to {to}", "向 {to:#} 返回 {what}")
         }
         (.., count) => say!("sends {what} to {count} nodes", "向 {count} 个节点发送 {what}"),

@@ -6,6 +6,7 @@
 
 use crate::batch::Batch;
 use crate::description::render::Presentation;
+use crate::locks::{self, Lock};
 use crate::names::Kinds;
 use crate::past::Past;
 use crate::payload::{Hashing, Item, call_id};
@@ -99,6 +100,7 @@ pub struct ProgramNode {
     pub reports: u32,
     shown: OnceLock<Arc<[(String, String)]>>,
     past: Option<Arc<Past>>,
+    pub(crate) locks: Arc<[Lock]>,
 }
 
 impl ProgramNode {
@@ -123,6 +125,7 @@ impl ProgramNode {
             reports: 0,
             shown: OnceLock::new(),
             past: None,
+            locks: Arc::default(),
         }
     }
 
@@ -294,8 +297,12 @@ impl Node for ProgramNode {
     }
 
     fn receive(&mut self, now: Now, from: NodeId, message: &dyn Payload, effects: &mut Vec<Effect>) {
-        if let Some(Item::Message(_, message)) = Item::of(message) {
-            self.handle(now, Event::Message { from: from.0, message }, effects);
+        let Some(message) = Item::message(message) else { return };
+        let before = self.process.memory().filter(|_| locks::is_set(self.system(), self.me, message)).cloned();
+        self.handle(now, Event::Message { from: from.0, message }, effects);
+
+        if before.zip(self.process.memory()).is_some_and(|(before, after)| !before.has_same_fields(after)) {
+            self.locks = locks::after_set(self, from, message, now.wall.as_micros()).into();
         }
     }
 

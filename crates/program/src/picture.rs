@@ -2,7 +2,7 @@
 
 use crate::node::ProgramNode;
 use crate::payload::Item;
-use crate::{database, redis};
+use crate::{contents, database, redis, titles};
 use faultline_lang::{Body, Component, PropertyKind, System, Wait, excerpt, limits};
 use faultline_protocol::EventContext;
 use faultline_protocol::card::{Band, BandKind, Card, FieldValue, Icon, MessageLabel, literal};
@@ -11,7 +11,7 @@ use faultline_sim::trace::{Message, NodeId, StepKind};
 use faultline_text::Text;
 
 /// The most characters of a label, and of its short form.
-const LABEL_MAX: usize = 40;
+pub(crate) const LABEL_MAX: usize = 40;
 const SHORT_MAX: usize = 16;
 /// Of a statement in a sentence, and of a label that may wrap.
 const STATEMENT_MAX: usize = 120;
@@ -24,6 +24,9 @@ fn icon(node: &ProgramNode) -> Icon {
         Some(Component::Queue) => Icon::Queue,
         None if class.ends_with("Client") || class.ends_with("User") => Icon::Client,
         None if class.ends_with("Coordinator") => Icon::Coordinator,
+        None if class.ends_with("Database") => Icon::Database,
+        None if class.ends_with("Cache") => Icon::Cache,
+        None if class.ends_with("Queue") => Icon::Queue,
         None => Icon::Server,
     }
 }
@@ -93,6 +96,18 @@ pub fn message(system: &System, message: &Message) -> Option<(String, String)> {
         Some(_) => matches!(method, "get" | "read"),
         None => system.module.has_result(sent.method),
     };
+    let reply = match (system.component(message.name.from.0), system.component(message.name.to.0)) {
+        (Some(Component::Redis), _) => redis::reply(method, &content),
+        (None, Some(Component::Queue)) => Some("ack"),
+        _ => None,
+    };
+    if let (Body::Response { .. }, Some(reply)) = (&sent.body, reply) {
+        return Some((reply.to_owned(), reply.to_owned()));
+    }
+    if let (Body::Request { .. }, Some(label)) = (&sent.body, titles::label_of_method(&system.module, method)) {
+        return Some((label.to_owned(), label.to_owned()));
+    }
+
     Some(match sent.body {
         Body::Request { .. } => {
             match is_statement(system, message).then(|| database::wordings(system, sent, message.name.to.0)).flatten() {
@@ -138,11 +153,9 @@ pub fn full_label(system: &System, sent: &Message, usual: &Text) -> Option<Text>
         (Body::Request { .. }, _, Some(Component::Redis)) => {
             redis::command(method, &system.named_arguments(content, to)).or_else(call)
         }
+        (Body::Request { .. }, ..) if titles::label_of_method(&system.module, method).is_some() => None,
         (Body::Request { .. }, ..) if !is_statement(system, sent) => call(),
-        (Body::Response { .. }, Some(Component::Redis), _) => {
-            redis::reply(method, &system.content(content, to)).map(str::to_owned)
-        }
-        (Body::Response { .. }, None, Some(Component::Queue)) => Some("ack".to_owned()),
+        (Body::Response { .. }, None, Some(Component::Queue)) => None,
         (Body::Response { .. }, None, _) => Some(system.content_naming(content, to, true)).filter(|it| it != "None"),
         (_, Some(Component::Database), _) => {
             if let Some(label) = database::response_label(system, content) {
@@ -171,14 +184,18 @@ pub fn marks(context: &EventContext, nodes: &[&ProgramNode]) -> ProgramMarks {
     let mut steps = limits::RUN_STEPS;
     let invariants =
         system.module.properties.iter().enumerate().filter(|(_, property)| property.kind == PropertyKind::Always);
-    let violated = invariants.filter_map(|(index, property)| {
-        let failure = system
-            .evaluate(index, &|node| nodes[usize::from(node)].snapshot(), &mut steps)
-            .err()
-            .filter(|failure| !failure.is_limit)?;
+    let mut failed: Vec<_> = errors.collect();
+    let mut blamed = Vec::new();
+    for (index, property) in invariants {
+        let result = system.evaluate(index, &|node| nodes[usize::from(node)].snapshot(), &mut steps);
+        let Some(failure) = result.err().filter(|failure| !failure.is_limit) else { continue };
+
         // An author's verdict cites the last line that ran, which may be a helper's. A reader looks for the property.
-        Some(if acting.instance.own_presentation().is_some() { property.at.line } else { failure.line })
-    });
-    let failed = errors.chain(violated.map(|line| (line, Text::new("violated", "被违反")))).collect();
-    ProgramMarks { ran, waiting: waiting.filter(|(_, line)| *line > 0).collect(), failed, printed }
+        let is_declared = acting.instance.own_presentation().is_some();
+        failed.push((if is_declared { property.at.line } else { failure.line }, Text::new("violated", "被违反")));
+        for (node, field) in failure.read.into_iter().filter(|_| !is_declared) {
+            blamed.push((NodeId(node), contents::title(system.component(node), system.module.name(field))));
+        }
+    }
+    ProgramMarks { ran, waiting: waiting.filter(|(_, line)| *line > 0).collect(), failed, blamed, printed }
 }

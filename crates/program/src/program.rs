@@ -5,7 +5,7 @@ use crate::description::render::Presentation;
 use crate::description::{Description, find};
 use crate::node::{Instance, ProgramNode};
 use crate::parameters::{FSYNC, LATENCY};
-use crate::{about, database, names, narration, picture, properties, views};
+use crate::{about, database, names, narration, picture, properties, titles, views};
 use faultline_check::Property;
 use faultline_check::measure::{Finished, Measure, traffic};
 use faultline_components::timing::{LATENCY_MODEL, LatencyModel};
@@ -13,6 +13,7 @@ use faultline_lang::{Error, Snapshot, normalize};
 use faultline_protocol::annotation::AnnotationTable;
 use faultline_protocol::assumptions::DUPLICATES;
 use faultline_protocol::card::{Card, MessageLabel};
+use faultline_protocol::sandbox::Sandbox;
 use faultline_protocol::{
     Assumptions, Clocks, CustomFault, EventContext, Family, Parameter, Protocol, ScenarioSpec, Source, Term, Values,
 };
@@ -200,7 +201,7 @@ impl Protocol for Program {
         let view = |node| self.description()?.node(&instance.system, node);
         let node = |(me, name): (u8, &String)| NodeSpec {
             name: names::intern(name),
-            title: view(me).map_or_else(|| Text::same(names::intern(name)), |view| view.title.clone()),
+            title: view(me).map_or_else(|| titles::of_node(&instance.system, me), |view| view.title.clone()),
             position: Position::Service(me + 1),
             node: Arc::new(ProgramNode::new(instance.clone(), me)),
             fsync: Distribution::Fixed(FSYNC.of(values)),
@@ -268,7 +269,7 @@ impl Protocol for Program {
         let tables = self.compiled().has_database.then(|| database::panel::tables(&nodes)).flatten();
 
         // The cards of a catalogue program are its author's.
-        let sections: Vec<_> = nodes.iter().flat_map(|node| crate::contents::of(node)).collect();
+        let sections = crate::contents::of(&nodes, context, world);
         let contents = Some(sections).filter(|all| !all.is_empty() && self.labels(&nodes[0].instance).is_none());
         [Some(marks), views.map(Panel::Views), tables.map(Panel::Tables), contents.map(Panel::Contents)]
             .into_iter()
@@ -300,6 +301,10 @@ impl Protocol for Program {
 
     fn scenarios(&self) -> &'static [ScenarioSpec] {
         self.description().map_or(&[], |description| description.entries)
+    }
+
+    fn sandboxes(&self) -> &'static [Sandbox] {
+        self.description().map_or(&[], |description| description.sandboxes)
     }
 
     fn annotations(&self) -> AnnotationTable {

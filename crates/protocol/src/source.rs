@@ -95,6 +95,10 @@ pub trait Source {
     fn lend_labels(&self, _to: &'static dyn Protocol) -> Option<&'static dyn Protocol> {
         None
     }
+    /// The nodes whose code takes a lock on a Redis.
+    fn lock_takers(&self, _values: &Values) -> Vec<NodeId> {
+        Vec::new()
+    }
     /// A message's label for a picture that can wrap it, if that says more than the `usual` one.
     fn full_label(&self, _topology: &Topology, _message: &Message, _usual: &Text) -> Option<Text> {
         None

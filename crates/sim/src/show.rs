@@ -110,6 +110,8 @@ pub struct ProgramMarks {
     pub waiting: Vec<(NodeId, u16)>,
     /// Run-time errors and violated invariants.
     pub failed: Vec<(u16, Text)>,
+    /// The fields that a violated invariant reads, by the label of their row or the title of their table.
+    pub blamed: Vec<(NodeId, Text)>,
     /// The lines that the event printed.
     pub printed: Vec<String>,
 }

@@ -3,10 +3,12 @@
 use crate::breaking::offers::offers;
 use crate::breaking::purpose::{self, Purpose};
 use crate::edit::edit;
+use crate::exploring::fixes::FixStatus;
 use crate::exploring::saved_run;
 use crate::shared::Shared;
 use crate::{Action, PlayerState, ScenarioEdit, State, partial_run, resolved, words};
 use faultline_figure::ShownRun;
+use faultline_figure::composition::lesson;
 use faultline_figure::edits::{FigureEdit, stored_after};
 use faultline_figure::edits::{Runs, encoding};
 use faultline_figure::outline::RowKind;
@@ -19,6 +21,25 @@ pub fn changing(state: &State, changes: &[FigureEdit]) -> Result<Action, Text> {
     let figure = resolved::of(state);
     let encoded = encoding::encode(stored_after(changes, figure.runs()).bound(figure.runs()))?;
     Ok(Action::Change(ScenarioEdit::Figure(encoded)))
+}
+
+/// The action that turns the counterexample on the screen into tries. Its fix is the search's, unless that is refuted.
+pub fn making_lesson(state: &State) -> Result<Action, Text> {
+    let run = &state.player.run;
+    let property = run.asked().map(|asked| asked.property.id);
+    let fix = state.default_search().and_then(|search| {
+        let fix = search.fix(property).filter(|fix| Some(fix.property) == property)?;
+        (search.fix_status(fix) != FixStatus::Partial).then(|| edit(run.unedited(), &fix.change).ok())?
+    });
+
+    let keys = run.scenario.protocol.parameters().iter().map(|parameter| parameter.key);
+    let mut settings = keys.filter_map(|key| Some((key, fix.as_ref()?.scenario.values.get(key)?)));
+    let setting = settings.find(|(key, value)| run.scenario.values.get(key) != Some(*value));
+    let tries = lesson(run, setting).ok_or(Text::new(
+        "This counterexample cannot be played as a try. Keep it, and share its steps instead.",
+        "这个反例无法作为实验来播放。请保留它，改为分享分步图。",
+    ))?;
+    changing(state, &[tries])
 }
 
 /// After an action that has carried the edits over to other runs, binds the claims that have no run yet to those that they

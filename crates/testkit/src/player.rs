@@ -192,7 +192,7 @@ impl Player {
                     lines.extend(items.iter().map(|item| format!("{start}{} = {}", item.key, item.value)));
                 }
                 Form::Queue(items) => lines.push(start + &Vec::from_iter(items.iter().map(|it| &*it.key.en)).join(" ")),
-                Form::Fields(_) | Form::Bar(_) => {}
+                Form::Fields(_) | Form::Bar(_) | Form::Lease(_) => {}
             }
         }
 

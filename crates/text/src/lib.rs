@@ -1,5 +1,6 @@
 //! English and Chinese text in one value, so that a missing translation does not compile.
 
+pub mod direction;
 pub mod id;
 pub mod markup;
 

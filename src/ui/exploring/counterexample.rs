@@ -1,7 +1,7 @@
 //! An opened counterexample: its cause and added faults, and its buttons.
 
 use super::next_steps::fix_button;
-use crate::ui::context::{AppContext, AppProps};
+use crate::ui::context::{AppContext, AppProps, Dialog};
 use crate::ui::environment;
 use crate::ui::faults::targets::FLOW_ID;
 use crate::ui::icon::{self, icon};
@@ -9,7 +9,9 @@ use faultline_scenario::link::Picture;
 use faultline_sim::trace::EventIndex;
 use faultline_state::Action;
 use faultline_state::exploring::command::Command;
+use faultline_state::exploring::fixes::FixStatus;
 use faultline_state::exploring::saved_run::differences;
+use faultline_state::figure::making_lesson;
 use faultline_text::Text;
 use faultline_text::say;
 use yew::prelude::*;
@@ -69,7 +71,34 @@ pub fn CounterexampleActions(AppProps { app }: &AppProps) -> Html {
                 { translate("Keep as your run", "保留为当前运行") }
             </button>
             { fix_button(app, "fix-counterexample") }
+            if !app.state.frame.embedded { { lesson_button(app) } }
         </div>
+    }
+}
+
+/// It waits for the check of the fix, which becomes the last try.
+fn lesson_button(app: &AppContext) -> Html {
+    let property = app.state.player.run.asked().map(|asked| asked.property.id);
+    let status = app.state.default_search().and_then(|search| Some(search.fix_status(search.fix(property)?)));
+    let dispatcher = app.dispatcher.clone();
+    let open_editor = dispatcher.opening(Dialog::FigureEditor);
+    let onclick = move |event: MouseEvent| match making_lesson(&dispatcher.state()) {
+        Ok(action) => {
+            dispatcher.emit(action);
+            dispatcher.emit(Action::Picture(Picture::Live));
+            open_editor.emit(event);
+        }
+        Err(why) => dispatcher.emit(Action::Say(why)),
+    };
+
+    let hint = Text::new(
+        "Write three tries: without faults, this counterexample, and its fix",
+        "生成三个实验：无故障的运行、这个反例，以及它的修复",
+    );
+    html! {
+        <button class="button" id="make-figure" title={app.text(&hint)} disabled={status == Some(FixStatus::Checking)} {onclick}>
+            { app.text(&Text::new("Make this a figure", "做成交互图")) }
+        </button>
     }
 }
 

@@ -2,7 +2,7 @@
 
 use super::editor::{EDITOR_ID, TEXT_ID};
 use super::workspace::{Message, Workspace};
-use super::{FOREIGN, PROGRAM, drafts, file, help};
+use super::{FOREIGN, PROGRAM, diagram, drafts, file, help};
 use crate::ui::context::AppContext;
 use crate::ui::page::scenario::screen;
 use faultline_protocol::{Parameter, ParameterKind, Value};
@@ -38,6 +38,7 @@ pub fn view(workspace: &Workspace, app: &AppContext, link: &Scope<Workspace>) ->
                     { help::buttons(workspace.help, app, link) }
                     { switches(app) }
                 </div>
+                { diagram::panel(workspace, app, link) }
                 <faultline-editor id={EDITOR_ID} data-marks={marks} data-label={label.clone()}>
                     <textarea id={TEXT_ID} ref={&workspace.area} aria-label={label} wrap="off" spellcheck="false"
                         autocapitalize="off" autocomplete="off" />
@@ -113,7 +114,7 @@ fn file_buttons(app: &AppContext, link: &Scope<Workspace>) -> Html {
     html! {
         <>
             <label class="button">
-                <input class="unseen" id="open-program" type="file" accept=".py" {onchange} />
+                <input class="unseen" id="open-program" type="file" accept=".py,.mmd,.mermaid,.md" {onchange} />
                 { app.text(&Text::new("Open", "打开")) }
             </label>
             <button class="button" id="save-program" onclick={link.callback(|_| Message::Save)}>

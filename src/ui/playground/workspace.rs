@@ -1,5 +1,6 @@
 //! The text being edited, and how it is kept in step with the run and with the user's drafts.
 
+use super::diagram::Diagram;
 use super::editor::{self, Edit};
 use super::file::{self, Opened};
 use super::help::HelpPage;
@@ -7,6 +8,7 @@ use super::{drafts, example_of, examples, pane};
 use crate::ui::context::{AppContext, AppProps};
 use crate::ui::environment;
 use faultline_link::Address;
+use faultline_mermaid::{Answers, Presence, convert, presence};
 use faultline_scenario::Scenario;
 use faultline_scenario::link::Link;
 use faultline_scenario::program::notices::{Notices, version_of};
@@ -33,6 +35,9 @@ pub enum Message {
     Compile,
     Diagnose,
     Fix,
+    /// Replaces the diagram in the editor with its program.
+    Convert,
+    Answer(Answers),
     DismissNotices,
     /// The value of an entry in the list of programs.
     Choose(String),
@@ -80,6 +85,7 @@ pub struct Workspace {
     pub errors: Vec<Error>,
     pub warnings: Vec<Warning>,
     pub notices: Notices,
+    pub diagram: Option<Diagram>,
     pub shows_program: bool,
     pub help: Option<HelpPage>,
     pub area: NodeRef,
@@ -136,10 +142,49 @@ impl Workspace {
         }
         app.dispatcher.emit(Action::DraftError(compiled.is_err()));
         self.error = compiled.err();
+
+        let text = self.document.text();
+        if !matches!(&self.diagram, Some(Diagram::Converted { conversion, .. }) if conversion.program == text) {
+            self.diagram = (self.error.is_some() && presence(text).is_some()).then_some(Diagram::Found(None));
+        }
+    }
+
+    /// A text that is nothing but a diagram is converted without asking.
+    fn convert_if_whole(&mut self, app: &AppContext) {
+        if presence(self.document.text()) == Some(Presence::Whole) {
+            self.convert(app, self.document.text().to_owned(), Answers::default());
+        }
+    }
+
+    fn convert(&mut self, app: &AppContext, text: String, answers: Answers) {
+        let conversion = match convert(&text, answers, app.language()) {
+            Ok(conversion) => Box::new(conversion),
+            Err(refusal) => {
+                self.timer = None;
+                self.compile(app);
+                self.diagnose();
+                self.diagram = Some(Diagram::Found(Some(refusal)));
+                return;
+            }
+        };
+
+        // An answer changes the same draft, and Undo still leads back to the diagram.
+        let program = Program::new(&conversion.program, conversion.scenario.clone(), None);
+        if matches!(&self.diagram, Some(Diagram::Converted { text: own, .. }) if *own == text && self.document.text() != text)
+        {
+            drafts::change(|drafts| self.document.edit(drafts, program.text.clone(), Input::Typing));
+            self.show(app, program);
+        } else {
+            self.replace(app, program, self.running.clone());
+        }
+        drafts::change(|drafts| self.document.save(drafts));
+        self.drafts = drafts::list(Kind::Program);
+        self.diagram = Some(Diagram::Converted { text, answers, conversion });
     }
 
     fn diagnose(&mut self) {
         (self.errors, self.warnings) = match &self.error {
+            Some(_) if self.diagram.is_some() => (Vec::new(), Vec::new()),
             Some(first) => (all_errors(self.document.text(), (**first).clone()), Vec::new()),
             None => {
                 let warnings = warnings(&self.running, false);
@@ -241,6 +286,8 @@ impl Workspace {
         self.replace(app, Program { name: Some(name), ..self.program(&text, link.as_deref()) }, self.running.clone());
         drafts::change(|drafts| self.document.save(drafts));
         self.drafts = drafts::list(Kind::Program);
+        self.shows_program |= self.diagram.is_some();
+        self.convert_if_whole(app);
     }
 
     fn choose(&mut self, app: &AppContext, choice: &str) {
@@ -281,6 +328,9 @@ impl Workspace {
         if !is_composing {
             self.send_later(context, COMPILE_DELAY_MS, Message::Compile);
         }
+        if input == Input::Clipboard {
+            self.convert_if_whole(&context.props().app);
+        }
     }
 
     fn send_later(&mut self, context: &Context<Workspace>, delay_ms: u32, message: Message) {
@@ -306,6 +356,7 @@ impl Component for Workspace {
             errors: Vec::new(),
             warnings: Vec::new(),
             notices: Notices::default(),
+            diagram: None,
             // A link to a run opens on the run.
             shows_program: is_bare_address(),
             help: None,
@@ -358,6 +409,12 @@ impl Component for Workspace {
                     self.edit(context, Edit { text, input: Input::Typing, is_composing: false });
                     self.write_to_editor();
                     editor::focus();
+                }
+            }
+            Message::Convert => self.convert(app, self.document.text().to_owned(), Answers::default()),
+            Message::Answer(answers) => {
+                if let Some(Diagram::Converted { text, .. }) = &self.diagram {
+                    self.convert(app, text.clone(), answers);
                 }
             }
             Message::DismissNotices => {

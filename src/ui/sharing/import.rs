@@ -1,5 +1,5 @@
 //! File import by drop or paste. An exported file reopens its run; a history opens on the history page, a
-//! program in the playground, and SQL or a server's log on the SQL page.
+//! program or a diagram in the playground, and SQL or a server's log on the SQL page.
 
 use super::exporter::{Reply, submit};
 use crate::ui::context::Dispatcher;
@@ -55,7 +55,7 @@ pub fn install(dispatcher: &Dispatcher) {
 /// Opens the run embedded in a file, or shows the error.
 fn open(dispatcher: &Dispatcher, file: File) {
     let name = file.name().to_ascii_lowercase();
-    if name.ends_with(".py") {
+    if [".py", ".mmd", ".mermaid", ".md"].iter().any(|ending| name.ends_with(ending)) {
         return playground::file::open(dispatcher, file);
     }
     // Elsewhere, such a file may be a history.

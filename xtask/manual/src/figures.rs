@@ -1,4 +1,4 @@
-//! The figures of an essay. The command line turns its `toml faultline` blocks into links and pictures, as a blog plugin does.
+//! The figures of an essay. The command line turns its marked blocks into links and pictures, as a blog plugin does.
 
 use crate::links::Links;
 use crate::{Outcome, failed};
@@ -8,8 +8,6 @@ use std::process::Command;
 
 /// The folder of the essays.
 pub const EXAMPLES: &str = "examples";
-/// What follows the fence of a figure's block.
-pub const BLOCK: &str = "toml faultline";
 /// A blog's generator would make a page of a `.md` file.
 pub const SOURCE: &str = "source.txt";
 

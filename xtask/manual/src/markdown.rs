@@ -1,6 +1,6 @@
 //! A page's Markdown as HTML, with the links and anchors of the site.
 
-use crate::figures::{BLOCK, Figure};
+use crate::figures::Figure;
 use crate::links::Links;
 use maud::html;
 use pulldown_cmark::{Alignment, CodeBlockKind, Event, HeadingLevel, Options, Parser, Tag, TagEnd};
@@ -39,11 +39,12 @@ pub fn render(markdown: &str, links: &Links, figures: &[Figure]) -> Article {
     let raw = |html: &str| Event::Html(html.to_owned().into());
     for (index, event) in events.iter().cloned().enumerate() {
         if let Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(info))) = &event
-            && **info == *BLOCK
+            && info.contains(" faultline")
             && let Some(figure) = figures.next()
         {
             output.push(raw(&figure.html(links, headings.last().map_or("", |heading| &heading.text)).0));
-            is_in_figure = true;
+            // A program is for the reader too.
+            is_in_figure = !info.starts_with("python");
         }
         if is_in_figure {
             is_in_figure = event != Event::End(TagEnd::CodeBlock);

@@ -10,6 +10,7 @@
 
 use super::document::{Block, blocks};
 use super::mark::{Expected, Mark, Syntax};
+use crate::diagram::{self, Converted};
 use crate::program::is_program;
 use crate::{host, input, sql};
 use faultline_export::encoding::decoded;
@@ -72,6 +73,8 @@ pub(super) enum Reason {
 #[derive(Default)]
 pub(super) struct Found {
     pub designs: Vec<Design>,
+    /// The lines of diagrams that are not converted.
+    pub notices: Vec<String>,
     /// The blocks that are only drawn.
     pub figures: Vec<Program>,
     pub skipped: Vec<Skipped>,
@@ -174,8 +177,21 @@ impl Found {
                 let syntax = if sql::is_file(file) { Syntax::Sql(None) } else { Syntax::Python };
                 let program =
                     Program { file: file.to_owned(), syntax, source, query: query.to_owned(), ..Program::default() };
+                if diagram::is_file(file) {
+                    return self.add_diagram(program);
+                }
                 self.designs.push(Design::Program(program));
             }
+        }
+    }
+
+    fn add_diagram(&mut self, block: Program) {
+        match diagram::converted(&block.file, block.fence, &block.source, &block.query) {
+            Ok(Converted { source, query, notices }) => {
+                self.notices.extend(notices);
+                self.designs.push(Design::Program(Program { syntax: Syntax::Python, source, query, ..block }));
+            }
+            Err(why) => self.refuse(&block.file, block.fence, why),
         }
     }
 
@@ -187,6 +203,7 @@ impl Found {
                         Program { file: file.to_owned(), fence, indentation, syntax, source, query, expected };
                     match syntax {
                         Syntax::Figure => self.figures.push(program),
+                        Syntax::Mermaid => self.add_diagram(program),
                         _ => self.designs.push(Design::Program(program)),
                     }
                 }

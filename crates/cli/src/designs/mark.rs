@@ -14,6 +14,7 @@ const SQL: [(&str, Option<Engine>); 6] = [
     ("psql", Some(Engine::Postgres)),
 ];
 const TOML: &str = "toml";
+const MERMAID: &str = "mermaid";
 const SHELLS: [&str; 6] = ["bash", "console", "powershell", "sh", "shell", "zsh"];
 /// Attributes whose value is a list of further words.
 const LISTS: [&str; 3] = ["class", "classname", "tags"];
@@ -36,6 +37,8 @@ pub(super) enum Syntax {
     Sql(Option<Engine>),
     /// A run's link with edits of its figure. It is drawn, but not searched.
     Figure,
+    /// A sequence diagram, until it is converted.
+    Mermaid,
 }
 
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -152,7 +155,7 @@ pub(super) fn is_list(attribute: &str) -> bool {
 /// Whether a design's block may have this name in place of its language.
 pub(super) fn is_language(name: &str) -> bool {
     let word = Word::new(name);
-    word.is_python() || word.as_sql().is_some() || word.is_mark() || word.language() == TOML
+    word.is_python() || word.as_sql().is_some() || word.is_mark() || [TOML, MERMAID].contains(&word.language())
 }
 
 /// SQL counts only as the first word or as a class, because a program's title may mention it.
@@ -161,13 +164,14 @@ fn syntax_of(words: &[Word]) -> Option<Syntax> {
     let python = words.iter().any(Word::is_python).then_some(Syntax::Python);
     let class = words.iter().filter(|word| word.text.starts_with('.')).find_map(Word::as_sql);
     let figure = (words[0].language() == TOML).then_some(Syntax::Figure);
-    first.or(figure).or(python).or(class)
+    let diagram = (words[0].language() == MERMAID).then_some(Syntax::Mermaid);
+    first.or(figure).or(diagram).or(python).or(class)
 }
 
 /// Whether the next word continues a title without quotes, which Hexo allows.
 fn ends_in_title(words: &[Word]) -> bool {
-    let is_sql = words.first().is_some_and(|first| first.as_sql().is_some());
-    words.iter().skip(is_sql.into()).rev().take_while(|word| !word.is_mark()).any(Word::is_prose)
+    let has_language = words.first().is_some_and(|first| first.as_sql().is_some() || first.language() == MERMAID);
+    words.iter().skip(has_language.into()).rev().take_while(|word| !word.is_mark()).any(Word::is_prose)
 }
 
 /// Such as `bash Install faultline`.

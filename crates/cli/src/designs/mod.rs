@@ -137,6 +137,9 @@ pub(super) fn links(
 ) -> Result<Conclusion, Failure> {
     let mut found = Found::default();
     found.add(document, catalogue);
+    for notice in &found.notices {
+        writeln!(err, "{notice}")?;
+    }
     let Found { designs, figures: mut programs, .. } =
         if found.figures.is_empty() { with_designs(found, &[document])? } else { found };
     for design in designs {

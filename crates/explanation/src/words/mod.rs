@@ -52,7 +52,7 @@ impl<'a> Words<'a> {
             }
             Recorded::Node(node) => self.system.names[usize::from(*node)].clone(),
             Recorded::Text(text) if ["", "None", "True", "False"].contains(&&**text) => format!("'{text}'"),
-            Recorded::Text(text) => text.clone(),
+            Recorded::Text(text) => faultline_text::direction::isolated(text.clone()),
             Recorded::List(items) => format!("[{}]", self.joined(items)),
             Recorded::Tuple(items) => format!("({})", self.joined(items)),
             Recorded::Set(items) => format!("{{{}}}", self.joined(items)),

@@ -219,7 +219,7 @@ fn remove_item(items: &mut Vec<Entry>, index: usize) {
     }
 }
 
-fn text(key: &str, text: &Text) -> Entry {
+pub(super) fn text(key: &str, text: &Text) -> Entry {
     if text.is_untranslated() {
         return Entry::of_word(key, &text.en);
     }

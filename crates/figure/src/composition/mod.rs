@@ -7,11 +7,13 @@ pub mod change;
 mod description;
 mod hiding;
 mod ids;
+mod lesson;
 mod offers;
 mod read;
 mod record;
 
 pub use description::{Description, Entry};
+pub use lesson::lesson;
 pub use offers::offered;
 pub use read::{KEYS, Problem};
 pub use record::Recording;

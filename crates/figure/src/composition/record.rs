@@ -80,9 +80,11 @@ fn time_of(run: &ShownRun, fault: &Fault) -> Option<Instant> {
     if let Some(InjectionPoint::At(at)) = fault.injection_point() { Some(at) } else { None }
 }
 
-fn deed(run: &ShownRun, fault: &Fault) -> Vec<Entry> {
+pub(super) fn deed(run: &ShownRun, fault: &Fault) -> Vec<Entry> {
     let at_node = |key, node| Entry::of_word(key, run.topology.name(node));
+    let injected = || vec![Entry::of_word("inject", Notation::new(run.scenario.protocol, &run.topology).write(fault))];
     match fault {
+        _ if !matches!(fault.injection_point(), Some(InjectionPoint::At(_))) => injected(),
         Fault::Crash { node, .. } => vec![at_node("crash", *node)],
         Fault::Restart { node, .. } => vec![at_node("restart", *node)],
         Fault::Pause { node, lasting, .. } => vec![at_node("pause", *node), Entry::of_word("for", lasting)],
@@ -90,6 +92,6 @@ fn deed(run: &ShownRun, fault: &Fault) -> Vec<Entry> {
             let arguments: String = arguments.iter().map(|argument| format!(".{argument}")).collect();
             vec![Entry::of_word("do", format!("{}:{key}{arguments}", run.topology.name(*node)))]
         }
-        _ => vec![Entry::of_word("inject", Notation::new(run.scenario.protocol, &run.topology).write(fault))],
+        _ => injected(),
     }
 }

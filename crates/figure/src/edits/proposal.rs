@@ -4,7 +4,6 @@
 //! `db.commit`, or "Client 12" when Client 1 is renamed.
 
 use crate::ShownRun;
-use crate::outline::name_in_steps;
 use faultline_sim::sorted::sort_by_key;
 use faultline_sim::trace::NodeId;
 use faultline_text::{HAN, Text};
@@ -34,7 +33,8 @@ fn replacements(run: &ShownRun) -> [Replacements; 2] {
     let mut zh = Replacements::new();
     for node in (0..unedited.topology.nodes.len() as u8).map(NodeId) {
         let new = renamed.iter().rfind(|(own, _)| *own == node).map(|(_, name)| name);
-        for old in [unedited.topology.display_name(node), name_in_steps(unedited, node)] {
+        let variable = unedited.scenario.own_source().map(|_| Text::same(unedited.topology.name(node)));
+        for old in variable.into_iter().chain([unedited.topology.display_name(node)]) {
             // A name that stays protects itself from a shorter one that it contains.
             let replacement = new.unwrap_or(&old);
             en.push((old.en.to_string(), replacement.en.to_string()));

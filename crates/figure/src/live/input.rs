@@ -12,7 +12,7 @@ use faultline_sim::trace::{EventIndex, NodeId};
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub enum Input {
-    /// Injects a fault or an operation at the playhead, whatever time it has.
+    /// Injects a fault or an operation at the playhead, whatever time it has. One that names a message waits for that.
     Inject(Fault),
     /// Sets a parameter that adds a node, and then injects this operation, which is written as in a description.
     Add(&'static str, Value, String),
@@ -75,7 +75,9 @@ impl Input {
 
         match self {
             Input::Inject(fault) => {
-                scenario.faults.push(fault.at_point(InjectionPoint::At(at)).unwrap_or_else(|| fault.clone()));
+                let is_timed = matches!(fault.injection_point(), Some(InjectionPoint::At(_)));
+                let moved = fault.at_point(InjectionPoint::At(at)).filter(|_| is_timed);
+                scenario.faults.push(moved.unwrap_or_else(|| fault.clone()));
             }
             Input::Add(key, value, operation) => {
                 scenario.set(key, *value);

@@ -30,7 +30,7 @@ impl Played {
         Some(played.swap_remove(whole.or(begun)?))
     }
 
-    fn through(mut guide: Guide, mut now: Instant) -> Option<Played> {
+    pub(crate) fn through(mut guide: Guide, mut now: Instant) -> Option<Played> {
         let mut stops = Vec::new();
         loop {
             let run = simulate(guide.scenario.clone(), now);

@@ -2,7 +2,7 @@
 
 use super::Source;
 use super::labels::joined;
-use super::names::proper;
+use faultline_program::proper;
 use faultline_scenario::program::PREEMPT;
 use faultline_scenario::words::{Words, clock_jump, span};
 use faultline_sim::disk::STALL;

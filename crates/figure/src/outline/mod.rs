@@ -48,7 +48,6 @@ pub use annotations::Annotations;
 pub use editing::{Reason, Unapplied};
 pub use joint::Line;
 pub use labels::titled;
-pub(crate) use names::name_in_steps;
 
 use crate::ShownRun;
 use crate::difference::Edit;

@@ -2,15 +2,10 @@
 
 use super::Source;
 use super::labels::joined;
-use super::program::component_name;
 use crate::ShownRun;
-use faultline_protocol::card::literal;
 use faultline_sim::sorted::sort_by_key;
 use faultline_sim::trace::NodeId;
 use faultline_text::{Text, say};
-
-const ACRONYMS: [&str; 14] =
-    ["api", "atm", "cdn", "crm", "db", "dlq", "dns", "erp", "gc", "lb", "mq", "sms", "ttl", "wal"];
 
 impl Source<'_> {
     /// "Client 1, Servers 2–4".
@@ -25,7 +20,7 @@ impl Source<'_> {
     }
 
     pub fn name(self, node: NodeId) -> Text {
-        name_in_steps(self.worded_run(), node)
+        self.worded_run().topology.display_name(node)
     }
 
     fn name_of_alike(self, nodes: &[NodeId]) -> Text {
@@ -55,23 +50,6 @@ impl Source<'_> {
     }
 }
 
-/// A program's variable becomes a proper name, so that "Old has changed" reads as a sentence.
-pub(crate) fn name_in_steps(run: &ShownRun, node: NodeId) -> Text {
-    let name = run.topology.display_name(node);
-    if run.scenario.own_source().is_none() || !name.is_untranslated() || is_renamed(run, node) {
-        return name;
-    }
-
-    if let Some(name) = component_name(run, node, &name.en) {
-        return name;
-    }
-
-    let own = proper(&name.en);
-
-    let namesakes = run.topology.nodes.iter().filter(|other| proper(other.name) == own);
-    if namesakes.count() > 1 { name } else { literal(own) }
-}
-
 fn is_renamed(run: &ShownRun, node: NodeId) -> bool {
     run.topology.renamed.iter().any(|(renamed, _)| *renamed == node)
 }
@@ -95,18 +73,4 @@ fn plural(stem: &str) -> String {
 /// Whether the first letter is the only capital.
 fn is_capitalised(noun: &str) -> bool {
     noun.chars().enumerate().all(|(index, letter)| letter.is_uppercase() == (index == 0))
-}
-
-/// `order_api2` is "Order API 2".
-pub(super) fn proper(variable: &str) -> String {
-    let stem = stem(variable);
-    let (stem, number) = if stem.len() > 1 { variable.split_at(stem.len()) } else { (variable, "") };
-    let words = stem.split(['_', ' ']).chain([number]).filter(|word| !word.is_empty());
-    let words = words.map(|word| if ACRONYMS.contains(&word) { word.to_ascii_uppercase() } else { word.to_owned() });
-
-    let mut name = words.collect::<Vec<_>>().join(" ");
-    if let Some(initial) = name.get_mut(..1) {
-        initial.make_ascii_uppercase();
-    }
-    name
 }

@@ -39,6 +39,7 @@ const AFTERMATH_DIVISOR: u32 = 3;
 const EXPIRY_CAUSES: u32 = 5;
 /// So many of the latest writes to what a property reads are traced back.
 const WRITES_MAX: usize = 3;
+const READS_MAX: usize = 2;
 
 #[derive(Clone, Copy)]
 pub(super) enum Candidate {
@@ -74,6 +75,7 @@ impl<'a> Weights<'a> {
         weights.discount_aftermath();
         weights.add_key_events();
         weights.add_writes();
+        weights.add_reads();
         weights.add_expiries();
         weights.add_chains();
 
@@ -193,6 +195,19 @@ impl<'a> Weights<'a> {
             if source.parent(message).is_some_and(|it| self.traffic.is_response(it)) {
                 self.events[source.sent(message) as usize] += CAUSE;
             }
+        }
+    }
+
+    /// The latest reads of a component that a program's failure depends on, and that their callers act on.
+    fn add_reads(&mut self) {
+        let source = self.source;
+        if source.invariant_violation().is_none() || !source.is_own_program() {
+            return;
+        }
+
+        let reads = source.sent_in(0..source.last + 1).rev().filter_map(|request| source.acted_on(request));
+        for event in reads.filter(|event| source.is_in_slice(*event)).take(READS_MAX) {
+            self.events[event as usize] += CAUSE;
         }
     }
 

@@ -5,6 +5,7 @@ use super::heap::Heap;
 use super::types::Mixin;
 use super::value::{Kind, Value};
 use crate::limits;
+use faultline_text::direction::{ISOLATES, isolated};
 use faultline_text::id::ID_RANKS;
 use std::fmt::Write;
 
@@ -32,6 +33,7 @@ struct Formatter<'a> {
 pub fn excerpt(text: &str, length_max: usize) -> String {
     let visible = |letter: char| match letter {
         '\n' | '\t' => ' ',
+        _ if ISOLATES.contains(&letter) => letter,
         _ if is_unprintable(letter) => char::REPLACEMENT_CHARACTER,
         _ => letter,
     };
@@ -89,7 +91,8 @@ impl Formatter<'_> {
             Value::Str(slice) if style == Style::Repr || (style != Style::Str && slice.length == 0) => {
                 self.quoted(heap.text(slice))
             }
-            Value::Str(slice) => self.text.extend(heap.text(slice).chars().take(self.limit)),
+            Value::Str(slice) if style == Style::Str => self.text.extend(heap.text(slice).chars().take(self.limit)),
+            Value::Str(slice) => self.text += &isolated(heap.text(slice).chars().take(self.limit).collect()),
             Value::Node(node) => match heap.names.get(usize::from(node)) {
                 Some(name) => self.text += name,
                 None => fatal!(

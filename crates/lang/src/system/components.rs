@@ -1,6 +1,6 @@
 //! The options of `Redis` and `Queue`, which take effect once all nodes exist.
 
-use super::{NodeSpec, System};
+use super::{NodeSpec, Snapshot, System};
 use crate::bytecode::Module;
 use crate::error::Result;
 use crate::library::Component;
@@ -89,6 +89,19 @@ fn redis(module: &Module, heap: &Heap, nodes: &mut [NodeSpec], values: &mut [Vec
 }
 
 impl System {
+    /// A Redis's keys that have a TTL, each with the reading of its clock at which it expires.
+    pub fn expiries(&self, node: u8, snapshot: Snapshot) -> Vec<(String, i64)> {
+        let mut heap = self.heap(0);
+        let fields = self.unpack_fields(&mut heap, node, snapshot);
+        let mut all = Vec::new();
+        for [key, at] in heap.contents(fields[EXPIRES]).as_chunks().0 {
+            if let Value::Time(micros) = at {
+                all.push((heap.shown(*key), *micros));
+            }
+        }
+        all
+    }
+
     /// The durable fields of a persistent Redis that has lost its writes after `kept`. Its role is in the configuration file,
     /// which is synced at once.
     pub fn with_latest_role(&self, node: u8, kept: &Packed, latest: &Packed) -> Packed {

@@ -9,8 +9,8 @@ use crate::flow::cards::value_text;
 use faultline_figure::ownership::Colour;
 use faultline_protocol::card::{Field, FieldValue, Icon, LogCell, literal};
 use faultline_scenario::run::Scene;
-use faultline_sim::show::Panel;
 use faultline_sim::show::contents::{Form, Item, Mark, Section};
+use faultline_sim::show::{Lease, Panel};
 use faultline_sim::trace::NodeId;
 use faultline_text::{Language, Text, say};
 
@@ -68,7 +68,7 @@ enum Body {
     Requests,
     Bar(Vec<(Mark, u32)>),
     /// A row for a time that runs down. Its entry is what a still picture has.
-    Lease,
+    Lease(Lease),
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -95,6 +95,12 @@ pub(crate) fn sections(scene: &Scene) -> Option<&[Section]> {
     scene.panels.iter().find_map(|panel| if let Panel::Contents(all) = panel { Some(&all[..]) } else { None })
 }
 
+/// The labels of a node's fields and tables that make a program's invariant false.
+pub(crate) fn blamed(scene: &Scene, node: NodeId) -> Vec<&Text> {
+    let Some(Panel::Program(marks)) = scene.panels.first() else { return Vec::new() };
+    marks.blamed.iter().filter(|(own, _)| *own == node).map(|(_, label)| label).collect()
+}
+
 /// Whether a scene is about a lock, which its holder wears as a padlock.
 pub(crate) fn has_lock(scene: &Scene) -> bool {
     scene.panels.iter().any(|panel| matches!(panel, Panel::Queue(_)))
@@ -119,6 +125,11 @@ impl Contents {
                     contents.add_fields(scene, node, (*count).into(), (*count).into());
                     continue;
                 }
+                Form::Lease(lease) => {
+                    let field = Field { label: Text::same("TTL"), value: FieldValue::Lease(*lease) };
+                    contents.blocks.push(Block::of_field(&field, scene));
+                    continue;
+                }
                 Form::Record(items) => (Body::Rows(items.len(), 0), &items[..]),
                 Form::Table(items, most) => {
                     let slots = detail.rows.min((*most).into());
@@ -138,6 +149,7 @@ impl Contents {
         if scene.panels.iter().any(|panel| matches!(panel, Panel::Stale(nodes) if nodes.contains(&node))) {
             contents.mark_stale();
         }
+        contents.mark_blamed(&blamed(scene, node));
         contents
     }
 
@@ -151,18 +163,32 @@ impl Contents {
         }
 
         let room = count.min(fields.len());
+        let blamed = blamed(scene, node);
+        fields.extend(card.fields.iter().skip(first).filter(|field| blamed.contains(&&field.label)));
         fields.retain(|field| match &field.value {
             FieldValue::Absent => false,
             FieldValue::Text(text) => !is_client || text.en != "0",
             _ => true,
         });
         while fields.len() > room {
-            let last = fields.iter().rposition(|field| !matches!(field.value, FieldValue::Wrong(_)));
+            let is_wrong =
+                |field: &Field| matches!(field.value, FieldValue::Wrong(_)) || blamed.contains(&&field.label);
+            let last = fields.iter().rposition(|field| !is_wrong(field));
             fields.remove(last.unwrap_or(fields.len() - 1));
         }
 
         self.spare_rows += room - fields.len();
         self.blocks.extend(fields.into_iter().map(|field| Block::of_field(field, scene)));
+    }
+
+    fn mark_blamed(&mut self, labels: &[&Text]) {
+        for Block { title, entries, .. } in &mut self.blocks {
+            for Entry { item, .. } in entries {
+                if labels.contains(&if *title == Text::NONE { &item.key } else { &*title }) {
+                    item.mark = Mark::Wrong;
+                }
+            }
+        }
     }
 
     fn mark_stale(&mut self) {
@@ -194,7 +220,7 @@ impl Contents {
 
     /// Its items with their owners, each with the title of its block. Queued requests have none.
     pub fn entries(&mut self) -> impl Iterator<Item = (&Text, &mut Entry)> {
-        let blocks = self.blocks.iter_mut().filter(|block| !matches!(block.body, Body::Requests | Body::Lease));
+        let blocks = self.blocks.iter_mut().filter(|block| !matches!(block.body, Body::Requests | Body::Lease(_)));
         blocks.flat_map(|Block { title, entries, .. }| entries.iter_mut().map(|entry| (&*title, entry)))
     }
 
@@ -245,11 +271,13 @@ impl Contents {
         placed
     }
 
-    /// Where a lease runs down, and the colour of its holder.
-    pub fn lease(&self, area: Area, columns: usize) -> Option<(Area, Option<Colour>)> {
-        let (_, row) = self.placed(area, columns).into_iter().find(|(block, _)| block.body == Body::Lease)?;
-        let first = self.blocks.first()?.entries.first()?;
-        Some((row, first.owner.map(|(colour, _)| colour)))
+    /// A lease with its label, the row in which it runs down, and the colour of its holder.
+    pub fn lease(&self, area: Area, columns: usize) -> Option<(Lease, &Text, Area, Option<Colour>)> {
+        let holder = self.blocks.first()?.entries.first()?.owner.map(|(colour, _)| colour);
+        self.placed(area, columns).into_iter().find_map(|(block, row)| match block.body {
+            Body::Lease(lease) => Some((lease, &block.entries.first()?.item.key, row, holder)),
+            _ => None,
+        })
     }
 
     pub(crate) fn has_requests(&self) -> bool {
@@ -271,7 +299,7 @@ impl Contents {
     /// For a screen reader.
     pub fn description(&self, language: Language) -> Vec<String> {
         let mut parts = Vec::new();
-        for block in self.blocks.iter().filter(|block| block.body != Body::Lease) {
+        for block in self.blocks.iter().filter(|block| !matches!(block.body, Body::Lease(_))) {
             let mut items = Vec::new();
             for Entry { item, .. } in &block.entries {
                 items.push([&item.key, &item.value].map(|text| text.in_language(language)).join(" "));
@@ -311,7 +339,7 @@ impl Block {
                 let fitting = texts.iter().find(|text| text.en.chars().count() <= VALUE_LETTERS_MAX);
                 (Body::Rows(1, 0), fitting.or(texts.last()).cloned().unwrap_or(Text::NONE), Mark::Plain)
             }
-            FieldValue::Lease(_) => (Body::Lease, value_text(value, scene.at), Mark::Plain),
+            FieldValue::Lease(lease) => (Body::Lease(*lease), value_text(value, scene.at), Mark::Plain),
             FieldValue::Wrong(text) => (Body::Rows(1, 0), text.clone(), Mark::Wrong),
             _ => (Body::Rows(1, 0), value_text(value, scene.at), Mark::Plain),
         };
@@ -328,7 +356,7 @@ impl Block {
                 Body::Rows(slots, _) => slots as f64 * ROW_PX,
                 Body::Cells | Body::Requests => CELLS_PX,
                 Body::Bar(_) => BAR_PX,
-                Body::Lease => ROW_PX,
+                Body::Lease(_) => ROW_PX,
             }
     }
 }

@@ -49,8 +49,8 @@ impl Painter<'_> {
             }
             Body::Cells => self.cells(block, Area { y: row.y + 1.0, height: CELLS_PX - 3.0, ..row }),
             Body::Bar(parts) => return self.bar(parts, Area { y: row.y + 1.0, height: BAR_PX - 3.0, ..area }),
-            Body::Lease if self.is_still => return self.rows(block, row),
-            Body::Lease | Body::Requests => return,
+            Body::Lease(_) if self.is_still => return self.rows(block, row),
+            Body::Lease(_) | Body::Requests => return,
         };
         let is_remark = block.body == Body::Rows(0, 0);
         if block.title != Text::NONE && (is_remark || block.entries.iter().any(has_value)) {
@@ -103,7 +103,8 @@ impl Painter<'_> {
         let key = item.key.in_language(self.language);
         let value = item.value.in_language(self.language);
         match *owner {
-            Some((colour, Tie::Holds)) => return self.lock(value, colour, area),
+            _ if item.mark == Mark::Held => return self.lock(value, owner.map(|(colour, _)| colour), area),
+            Some((colour, Tie::Holds)) => return self.lock(value, Some(colour), area),
             Some((colour, Tie::Names)) => return self.name(key, value, colour, area),
             Some((colour, Tie::Lost)) => return self.lost(value, colour, area),
             Some((colour, Tie::Wrote)) => {
@@ -142,11 +143,11 @@ impl Painter<'_> {
         room - key_room.min(key_px)
     }
 
-    fn lock(&mut self, holder: &str, colour: Colour, area: Area) {
-        let style = Style { class: &filled("name", Some(colour)), ..Style::NAME };
+    fn lock(&mut self, holder: &str, colour: Option<Colour>, area: Area) {
+        let style = Style { class: &filled("name", colour), ..Style::NAME };
         let width = style.width(holder).min(area.width - PADLOCK_PX);
         let left = area.x + (area.width - width - PADLOCK_PX) / 2.0;
-        let classes = [&*filled("mark", Some(colour)), &*stroked("shackle", Some(colour))];
+        let classes = [&*filled("mark", colour), &*stroked("shackle", colour)];
         card::padlock(self.svg, (left + 6.0, area.y + 8.5), classes);
         style.write(self.svg, (left + PADLOCK_PX, area.y + BASELINE_PX + 1.0), holder, width);
     }
@@ -236,7 +237,7 @@ fn has_value(Entry { item, .. }: &Entry) -> bool {
 
 fn ink(mark: Mark) -> &'static str {
     match mark {
-        Mark::Plain | Mark::Value | Mark::Succeeded => "",
+        Mark::Plain | Mark::Value | Mark::Succeeded | Mark::Held => "",
         Mark::Pending => "waiting",
         Mark::Finished => "idle",
         Mark::Wrong => "wrong",

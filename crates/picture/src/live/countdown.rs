@@ -7,7 +7,6 @@ use crate::contents::Contents;
 use crate::flow::{Area, Point};
 use crate::path::written;
 use crate::svg::{self, Style};
-use faultline_protocol::card::FieldValue;
 use faultline_sim::recorder::Status;
 use faultline_sim::show::{self, StatusKind};
 use faultline_sim::time::{Instant, Span};
@@ -90,13 +89,10 @@ pub(super) struct Lease {
 impl Lease {
     pub fn of(source: &Source, node: NodeId, contents: &Contents) -> Option<Lease> {
         let slot = source.layout.slots[node.index()];
-        let (row, colour) = match slot.shape {
+        let (lease, name, row, colour) = match slot.shape {
             Shape::Card(card) => contents.lease(card.form.inner(card.frame()), card.columns)?,
             _ => return None,
         };
-        let mut fields = source.scene.cards.get(node.index())?.fields.iter();
-        let (name, lease) = fields
-            .find_map(|it| if let FieldValue::Lease(lease) = it.value { Some((&it.label, lease)) } else { None })?;
 
         let label = format!("{} {}", name.in_language(source.language), lease.length.short());
         let expired = Text::new("expired", "已过期");

@@ -2,7 +2,7 @@
 
 use super::Source;
 use super::subject::Part;
-use crate::contents::has_lock;
+use crate::contents::{blamed, has_lock};
 use crate::flow::cards::Badge;
 use faultline_figure::live::Grade;
 use faultline_protocol::card::{BandKind, Icon};
@@ -49,6 +49,9 @@ impl Status {
             badge.class = "idle";
         }
 
+        if state == "plain" && !blamed(source.scene, node).is_empty() {
+            state = "wrong";
+        }
         match source.outcome.filter(|(focus, _)| *focus == node && state != "fault") {
             Some((_, Grade::Good)) if state == "plain" => state = "good",
             Some((_, Grade::Bad)) => state = "wrong",

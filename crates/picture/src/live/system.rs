@@ -64,14 +64,15 @@ impl System {
 
         let own = sample(run);
         system.links = system.links_in(own.as_ref().unwrap_or(run));
-        if !run.scenario.values.is_sandbox() && !run.is_composed() {
-            system.add_links(system.links_in(run).into_iter());
-        }
         if own.is_some() && !run.scenario.values.is_sandbox() {
             system.link_namesakes(run);
         }
         let plain = variants.first().filter(|plain| plain.scenario.values != run.scenario.values).and_then(sample);
         system.planned_links = plain.as_ref().map_or_else(|| system.links.clone(), |plain| system.links_in(plain));
+        // A link that only a fault leads to moves no node.
+        if !run.scenario.values.is_sandbox() && !run.is_composed() {
+            system.add_links(system.links_in(run).into_iter());
+        }
         if let Some(played) = plain.or(own) {
             system.enrol(&played, &played.scene(played.len()), language);
         }

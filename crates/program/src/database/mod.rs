@@ -11,6 +11,7 @@ pub use script::Replay;
 use faultline_database::{Engine, Isolation, sql};
 use faultline_lang::{Body, Message, Observed, Parameter, ParameterKind, System, excerpt};
 use faultline_protocol::card::{MessageLabel, literal};
+use faultline_text::direction::isolated;
 use faultline_text::{Text, say};
 
 /// The most characters of a label, and of its short form.
@@ -29,7 +30,8 @@ pub(crate) fn wordings(system: &System, message: &Message, to: u8) -> Option<Vec
 /// The first wording of at most this many characters, or else the start of the last.
 pub(crate) fn fitting(wordings: &[String], most: usize) -> String {
     let fitting = wordings.iter().find(|wording| wording.chars().count() <= most).or(wordings.last());
-    fitting.map(|wording| excerpt(wording, most)).unwrap_or_default()
+    let statement = fitting.map(|wording| excerpt(wording, most)).unwrap_or_default();
+    statement.split('\'').map(|part| isolated(part.to_owned())).collect::<Vec<_>>().join("'")
 }
 
 #[inline(never)]

@@ -11,6 +11,7 @@ use faultline_check::{Finished, Measure};
 use faultline_protocol::annotation::AnnotationTable;
 use faultline_protocol::card::{BandKind, Icon};
 use faultline_protocol::parameter::Choice;
+use faultline_protocol::sandbox::Sandbox;
 use faultline_protocol::{Incident, ScenarioSpec};
 use faultline_text::Text;
 
@@ -43,6 +44,7 @@ pub struct Description {
     pub expressions: &'static [Expression],
     pub measures: Measures,
     pub entries: &'static [ScenarioSpec],
+    pub sandboxes: &'static [Sandbox],
     pub annotations: AnnotationTable,
 }
 

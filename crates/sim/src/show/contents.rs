@@ -1,5 +1,6 @@
 //! What nodes hold, in the few forms that fit on a card.
 
+use super::Lease;
 use crate::payload::Subject;
 use crate::trace::NodeId;
 use faultline_text::{Text, say};
@@ -27,6 +28,8 @@ pub enum Form {
     Queue(Vec<Item>),
     /// The parts of a whole.
     Bar(Vec<(Mark, u32)>),
+    /// The TTL of the row above it.
+    Lease(Lease),
 }
 
 /// A row or a cell. On a phone, a row has room for about twenty letters.
@@ -53,6 +56,8 @@ pub enum Mark {
     Finished,
     /// It is stale, lost or duplicated.
     Wrong,
+    /// A lock. Its value is its holder's name.
+    Held,
 }
 
 impl Section {
@@ -86,6 +91,10 @@ impl Section {
             }
         }
         Section::queue(node, Text::new("requests", "请求"), items)
+    }
+
+    pub fn lease(node: NodeId, lease: Lease) -> Section {
+        Section { node, title: Text::NONE, form: Form::Lease(lease) }
     }
 
     pub fn bar(node: NodeId, parts: Vec<(Mark, u32)>) -> Section {

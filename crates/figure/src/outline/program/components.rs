@@ -1,30 +1,12 @@
 //! The routine of a program's Redis, queue and database, whose code is not in the program.
 
-use crate::ShownRun;
 use crate::outline::Source;
-use crate::outline::names::proper;
 use crate::outline::order::is_late;
-use faultline_explanation::Component;
 use faultline_explanation::components::{self, Access, KEYS};
-use faultline_program::ProgramNode;
-use faultline_protocol::card::literal;
-use faultline_sim::trace::{EventIndex, MessageIndex, NodeId, StepKind};
+use faultline_explanation::{Component, Place};
+use faultline_program::Item;
+use faultline_sim::trace::{EventIndex, MessageIndex, StepKind};
 use faultline_text::{Text, say};
-
-/// What a component is, if its variable does not say so.
-pub(in crate::outline) fn component_name(run: &ShownRun, node: NodeId, variable: &str) -> Option<Text> {
-    let system = ProgramNode::of(&*run.topology.nodes.get(node.index())?.node)?.system();
-    match (system.component(node.0)?, variable) {
-        (Component::Database, "db") => components::engine(system, node.0).map(Text::same),
-        (Component::Queue, "dead") => Some(Text::new("DLQ", "死信队列")),
-        (Component::Queue, _) if variable.ends_with('s') && variable.len() > 3 => {
-            let name = proper(variable);
-            Some(say!("{name} queue", "{name} 队列"))
-        }
-        (Component::Redis, _) if variable.len() == 1 => Some(literal(format!("Redis {}", variable.to_uppercase()))),
-        _ => None,
-    }
-}
 
 impl Source<'_> {
     pub(super) fn access(self, request: MessageIndex) -> Option<Access> {
@@ -32,6 +14,30 @@ impl Source<'_> {
             return None;
         }
         components::access(self.system()?, self.message(request))
+    }
+
+    /// For a read whose response makes its caller send a further request: the event at which the component serves it.
+    pub(crate) fn acted_on(self, request: MessageIndex) -> Option<EventIndex> {
+        self.access(request).filter(|access| access.is_read)?;
+        let end = self.ends(self.response_to(request)?).next().filter(|end| *end <= self.last)?;
+        if self.calls(end) { self.ends(request).next() } else { None }
+    }
+
+    /// What a read has looked for in vain, if its caller acts on that.
+    pub(super) fn miss(self, request: MessageIndex) -> Option<Place> {
+        self.acted_on(request)?;
+        let response = Item::message(&*self.message(self.response_to(request)?).payload)?;
+        let is_nil = self.system()?.content(response, self.message(request).name.from.0) == "None";
+        self.access(request).filter(|_| is_nil).map(|access| access.place)
+    }
+
+    /// Whether a request only fetches the ID that the next `INSERT` shows.
+    fn is_id_of_insert(self, request: MessageIndex) -> bool {
+        let response = self.response_to(request).filter(|_| self.method(request) == "next_id");
+        let Some(end) = response.and_then(|response| self.ends(response).next()) else { return false };
+        let is_on_time = |message| !self.is_lost(message) && !is_late(self, message);
+        response.into_iter().chain([request]).all(is_on_time)
+            && self.sent_in(end..end + 1).any(|next| self.method(next) == "insert" && is_on_time(next))
     }
 
     /// Whether a timer of a Redis removes a key.
@@ -53,14 +59,16 @@ impl Source<'_> {
         })
     }
 
-    /// Whether a message needs no row: it only rearranges Redis servers and their clients after a failover, or it is a
-    /// `BEGIN` that the next statement's label has.
+    /// Whether a message needs no row: it only rearranges Redis servers and their clients after a failover, or the next
+    /// statement's label tells of it.
     pub fn is_implied(self, message: MessageIndex) -> bool {
         let name = self.message(message).name;
         let is_of_failover = self.is_fault(self.trigger_at_node(self.sent(message)));
         let is_resync = self.parent(message).is_some_and(|it| self.is(self.message(it).name.from, Component::Redis));
         let is_handshake = is_of_failover || is_resync || ["psync", "switch-master"].contains(&name.kind);
-        (self.is(name.from, Component::Redis) && is_handshake) || self.first_statement(message).is_some()
+        (self.is(name.from, Component::Redis) && is_handshake)
+            || self.first_statement(message).is_some()
+            || self.is_id_of_insert(message)
     }
 
     /// The statement that travels with a `BEGIN` and shares its fate.

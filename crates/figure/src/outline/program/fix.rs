@@ -19,9 +19,10 @@ pub(super) struct Fix {
 }
 
 impl Fix {
+    /// Only a search can tell whether it is a fix, so this claims no more than the one run shows.
     pub fn sentence(&self) -> Text {
         let description = self.description;
-        say!("Fix: {description}", "修复：{description}")
+        say!("Prevents this counterexample: {description}", "可消除这个反例：{description}")
     }
 
     /// The mistake's sentence, with the source's names.

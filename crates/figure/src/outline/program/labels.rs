@@ -3,12 +3,15 @@
 use crate::outline::Source;
 use faultline_explanation::components::{argument, arguments};
 use faultline_explanation::{Component, Recorded};
+use faultline_program::{excerpt, label_of_method};
 use faultline_protocol::card::literal;
 use faultline_sim::time::Span;
 use faultline_sim::trace::{MessageIndex, NodeId};
 use faultline_text::{Text, say};
 
 const UPSERT: &str = "upsert";
+/// The most characters of a label that names a call.
+const NOUN_MAX: usize = 32;
 /// A shorter statement fits one line on a phone.
 const STATEMENT_BYTES_MIN: usize = 40;
 
@@ -137,6 +140,11 @@ impl<'a> Source<'a> {
 
     /// "charge()" or "COMMIT", which no sentence can mistake for one of its own words.
     pub(crate) fn call_noun(self, message: MessageIndex) -> String {
+        let declared = self.system().and_then(|system| label_of_method(&system.module, self.method(message)));
+        if let Some(label) = declared {
+            return format!("“{}”", excerpt(label, NOUN_MAX));
+        }
+
         let name = self.call_name(message);
         if name.contains(char::is_lowercase) && name != UPSERT { name + "()" } else { name }
     }

@@ -36,6 +36,5 @@ mod timeouts;
 mod timers;
 mod verdict;
 
-pub(super) use components::component_name;
 pub(super) use diagnosis::Diagnosis;
 pub(super) use verdict::violates;

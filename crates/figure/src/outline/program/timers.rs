@@ -1,8 +1,8 @@
 //! The labels of a program's timers, which have no names of their own.
 
 use crate::outline::Source;
-use crate::outline::names::proper;
 use faultline_explanation::{Component, Deed, FieldChange};
+use faultline_program::proper;
 use faultline_sim::fault::Fault;
 use faultline_sim::time::Span;
 use faultline_sim::trace::{EventIndex, NodeId, StepIndex, StepKind};

@@ -16,7 +16,7 @@ impl Step<'_> {
             Item::Local(event) => Some((Rank::Cause, self.failover(event)?)),
             Item::Send(message) => Some((Rank::Context, self.redelivered(message)?)),
             Item::End(message, end) if self.source.kind(end) == StepKind::Deliver(message) => {
-                match self.expired(message, end) {
+                match self.expired(message, end).or_else(|| self.missed(message, end)) {
                     Some(words) => Some((Rank::Cause, words)),
                     None => Some((Rank::Context, self.ignored_replication(message, end)?)),
                 }

@@ -36,6 +36,29 @@ impl Step<'_> {
         })
     }
 
+    /// A read that finds nothing, after another node's that has found nothing and is about to write there.
+    pub(super) fn missed(self, request: MessageIndex, end: EventIndex) -> Option<Text> {
+        let source = self.source;
+        let place = source.miss(request).filter(|_| source.invariant_violation().is_some())?;
+        let reader = source.message(request).name.from;
+
+        let earlier = self.earlier_messages().chain(self.part.messages()).filter(|other| *other < request);
+        let rival = earlier.filter(|other| source.message(*other).name.from != reader).find(|other| {
+            let sender = source.message(*other).name.from;
+            let mut later = source
+                .sent_in(source.sent(*other)..source.run.len())
+                .filter(|it| source.message(*it).name.from == sender);
+            let write = later.find(|it| source.access(*it).is_some_and(|it| !it.is_read && it.place == place));
+            source.miss(*other).as_ref() == Some(&place) && write.is_some_and(|it| source.ends(it).all(|at| at > end))
+        })?;
+
+        let [first, second] = [rival, request].map(|read| source.name(source.message(read).name.from));
+        Some(say!(
+            "{first} and {second} both find nothing, because neither has written it yet. So both go ahead.",
+            "{first:#}和{second:#}都没有查到，因为谁都还没有写入，于是两边都继续执行。"
+        ))
+    }
+
     /// A task's latest read before a request that has become stale, with the step and the event that make it so.
     fn stale_read(self, task: u32, request: MessageIndex) -> Option<(MessageIndex, usize, EventIndex)> {
         let mut refreshed: Vec<Place> = Vec::new();
