@@ -33,7 +33,7 @@ fn the_crash_of_a_reliable_node_is_beyond_the_assumptions() {
     assert_eq!(headline(&assuming("reliable=[client]")), Verdict::Violated);
     let verdicts = assuming("reliable=[server]");
     assert_eq!((headline(&verdicts), verdicts.beyond.len()), (Verdict::Verified, 1));
-    assert!(verdicts.assumptions.expect("a sentence").en.contains("server"));
+    assert!(verdicts.assumptions.expect("a sentence").en.contains("Server"));
 }
 
 #[test]

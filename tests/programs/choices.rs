@@ -221,7 +221,7 @@ def ok():
 ";
     for (query, reason) in [
         ("assume.faults=0", "with 1 fault (a background task that starts over 100 ms late)"),
-        ("assume.reliable=app", "if app starts a background task"),
+        ("assume.reliable=app", "if App starts a background task"),
     ] {
         let scope = report_within(source, query, STEPS).brief.scope;
         assert!(scope[0].en.ends_with("except for background tasks that start over 100 ms late."), "{scope:?}");

@@ -128,7 +128,7 @@ fn every_error_of_a_file_is_printed() {
 fn what_a_program_prints_is_part_of_the_event() {
     let source = "class A(Node):\n    def main(self):\n        print('total', [1])\na = A()\n";
     assert!(run("print.py", source.as_bytes(), "run FILE").1.contains("printed at event 0: total [1]"));
-    assert_eq!(run_of(source, "").scene(0).narration.en, "a starts and prints “total [1]”");
+    assert_eq!(run_of(source, "").scene(0).narration.en, "A starts and prints “total [1]”");
 }
 
 #[test]

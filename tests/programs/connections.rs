@@ -157,6 +157,9 @@ def failed_booking_holds_no_seat():
 
     let path = search.report().brief.path.expect("a path").paragraph();
     let position = |step: &str| path.en.rfind(step).unwrap_or_else(|| panic!("no {step} in {path}"));
-    assert!(position("db resumes") < position("“delete” from") && position("“delete” from") < position("“put” from"));
+    assert!(
+        position("PostgreSQL resumes") < position("“delete” from")
+            && position("“delete” from") < position("“put” from")
+    );
     assert!(verdicts.notes.contains(&path));
 }

@@ -100,7 +100,7 @@ fn two_phase_commit_blocks_only_while_the_coordinator_is_down() {
     let verdicts = search(BLOCKING, "", DEEP_STEPS).verdicts;
     let sentences: Vec<_> = verdicts.beyond.iter().map(|beyond| &*beyond.sentence.en).collect();
     assert!(!verdicts.has_violation());
-    assert_eq!(sentences, ["“No shard stays in doubt” is violated if coordinator never restarts."]);
+    assert_eq!(sentences, ["“No shard stays in doubt” is violated if Coordinator never restarts."]);
 }
 
 #[test]

@@ -92,7 +92,8 @@ def once():
     let steps: Vec<String> = run.outline().rows.iter().map(|row| row.sentence.en.to_string()).collect();
     let has = |words: &str| steps.iter().any(|step| step.contains(words));
     assert!(has("GET done → nil") && has("'\u{2068}אבי\u{2069}'") && !has("nextval"), "{steps:#?}");
-    assert!(has("Web 1 and Web 2 both find nothing"), "{steps:#?}");
+    let note = run.outline().rows[0].note.as_ref().expect("a note");
+    assert!(note.en.starts_with("Web 1 and Web 2 both find nothing"), "{note}");
 }
 
 /// The kind and the grade of each try that a run's lesson has.
@@ -119,7 +120,7 @@ fn a_counterexample_becomes_three_tries_whatever_its_faults_are() {
         PAUSE,
         "until=30s&drop=provider:refund-reply:worker1",
         "until=30s&crash=worker1@before:provider:refund-reply&restart=worker1@1s",
-        "until=30s&partition=worker1/postgres@8.5ms+2s",
+        "until=30s&partition=worker1/postgres@8.5ms+20s",
     ] {
         assert_eq!(tries(&run_of(&design("refund.py"), faults), "send-key"), three, "{faults}");
     }

@@ -73,7 +73,7 @@ fn one_ordered_connection_keeps_the_undo_last_and_is_named() {
         } else {
             assert_eq!(headline(&verdicts), Verdict::Verified, "{source}");
         }
-        assert!(verdicts.assumptions.is_some_and(|it| it.en.contains("calls from client arrive at most once")));
+        assert!(verdicts.assumptions.is_some_and(|it| it.en.contains("calls from Client arrive at most once")));
     }
 }
 

@@ -18,7 +18,7 @@ fn the_calls_of_an_ordered_node_arrive_in_order() {
     let verdicts = verdicts_of(&source, "", STEPS);
     assert_eq!(headline(&verdicts), Verdict::Verified);
     assert!(
-        verdicts.assumptions.is_some_and(|it| it.en.contains("calls from editor arrive at most once, and in order"))
+        verdicts.assumptions.is_some_and(|it| it.en.contains("calls from Editor arrive at most once, and in order"))
     );
     assert_eq!(violated(&run_of(&source, "delay=editor:update:server+1s")), [""; 0]);
 }

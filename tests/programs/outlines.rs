@@ -167,7 +167,10 @@ fn a_fix_is_named_only_if_its_author_offers_it_and_it_prevents_the_failure() {
     };
     let working = "key in self.seen or (CHECK and self.paid > 0)";
 
-    assert_eq!(fix("Fix: check the ledger", working).as_deref(), Some("Fix: check the ledger"));
+    assert_eq!(
+        fix("Fix: check the ledger", working).as_deref(),
+        Some("Prevents this counterexample: check the ledger")
+    );
     assert_eq!(fix("Fix: check the ledger", "key in self.seen or (CHECK and self.paid > 10)"), None);
     assert_eq!(fix("Only one refund", working), None);
 }

@@ -39,9 +39,18 @@ impl Granted {
     /// Grants exactly what a phrase says, as its reader would.
     fn grant(&mut self, phrase: &str, run: &ShownRun) {
         let assumptions = &mut self.assumptions;
-        let node = |name| run.topology.named(name).unwrap_or_else(|| panic!("{phrase}"));
+        let is_named = |node: &NodeId, name| run.topology.display_name(*node).en.replace(' ', "") == name;
+        let mut words =
+            phrase.split(' ').filter(|word| !["with", "if"].contains(word)).map(str::to_owned).collect::<Vec<_>>();
+        // "Worker 1" is one name.
+        if words.len() > 2 && words[0].starts_with(char::is_uppercase) && words[1].parse::<u8>().is_ok() {
+            let number = words.remove(1);
+            words[0] += &number;
+        }
+        let nodes = (0..run.topology.nodes.len() as u8).map(NodeId);
+        let node = |name| nodes.clone().find(|node| is_named(node, name)).unwrap_or_else(|| panic!("{phrase}"));
         let length = |number, unit| Some(format!("{number}{unit}").parse::<Span>().expect("a length"));
-        match phrase.split(' ').filter(|word| !["with", "if"].contains(word)).collect::<Vec<_>>()[..] {
+        match words.iter().map(String::as_str).collect::<Vec<_>>()[..] {
             [count, "fault" | "faults"] => assumptions.faults = count.parse().expect("a number"),
             [count, "action" | "actions"] => self.actions = count.parse().expect("a number"),
             [name, "never", "restarts"] => self.may_stay_down.push(node(name)),

@@ -32,7 +32,7 @@ fn a_node_that_never_restarts_is_beyond_the_assumptions() {
     let verdicts = verdicts_of(&design("restart-never-fires.py"), "", STEPS);
     assert_eq!(headline(&verdicts), Verdict::Verified);
     let sentences: Vec<_> = verdicts.beyond.iter().map(|beyond| &*beyond.sentence.en).collect();
-    assert_eq!(sentences, ["“The job is done” is violated if worker never restarts."]);
+    assert_eq!(sentences, ["“The job is done” is violated if Worker never restarts."]);
 }
 
 #[test]

@@ -135,7 +135,7 @@ fn a_view_uses_the_clock_of_its_node_and_says_when_it_is_down() {
     };
     assert_eq!(now("jump=server@100ms+5s") - now(""), 5_000_000);
     let run = run_of(&source, "crash=server@700ms");
-    assert!(texts(&svg(&run, PHONE, run.len() - 1)).contains(&"server: Crashed"));
+    assert!(texts(&svg(&run, PHONE, run.len() - 1)).contains(&"Server: Crashed"));
 }
 
 #[test]

@@ -162,7 +162,7 @@ fn parse_command(line: &str) -> Result<(), String> {
     if error.contains("For more information") || (arguments[0] == "help" && exit_code != command::FINE) {
         return Err(error);
     }
-    let is_file = |word: &str| word.ends_with(".md") || word.contains(".sql") || word.contains(".py");
+    let is_file = |word: &str| word.ends_with(".md") || [".sql", ".py", ".mmd"].iter().any(|it| word.contains(it));
     let is_link = |word: &str| !word.starts_with('-') && !is_file(word) && !Path::new(ROOT).join(word).is_dir();
     match arguments[0].as_str() {
         "run" | "next" | "sample" | "explore" | "sweep" | "check" | "export" if is_link(&arguments[1]) => {

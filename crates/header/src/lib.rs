@@ -45,7 +45,7 @@ pub static MENU: [(Entry, &[Entry]); 4] = [
 ];
 
 /// The front page's three ways in, and what each has.
-pub static WAYS: [(Entry, Text); 4] = [
+pub static WAYS: [(Entry, Text); 3] = [
     (
         Entry { name: Text::new("Learn the fundamentals", "按面试路线学基础"), target: PATH },
         Text::new(

@@ -1,10 +1,11 @@
-//! Opening and saving `.py` files.
+//! Opening programs and diagrams, and saving `.py` files.
 
 use crate::ui::context::Dispatcher;
 use crate::ui::environment;
 use crate::ui::sharing::export;
 use crate::ui::sharing::import::UNREADABLE;
 use faultline_export::encoding::checked;
+use faultline_mermaid::presence;
 use faultline_scenario::program::PATH;
 use faultline_scenario::program::notices::refused_source;
 use faultline_state::Action;
@@ -37,12 +38,22 @@ pub(super) fn receive(receiver: Option<Callback<Opened>>) -> Option<Opened> {
     WAITING.take()
 }
 
-/// Opens a program in the playground, from any page, or says why it cannot.
+pub fn may_be_diagram(name: &str) -> bool {
+    [".mmd", ".mermaid", ".md"].iter().any(|ending| name.to_ascii_lowercase().ends_with(ending))
+}
+
+/// Opens a program or a diagram in the playground, from any page, or says why it cannot.
 pub fn open(dispatcher: &Dispatcher, file: File) {
     let dispatcher = dispatcher.clone();
     spawn_local(async move {
         match (read(&file, BYTES_MAX).await, RECEIVER.with_borrow(Clone::clone)) {
             (Err(why), _) => dispatcher.emit(Action::Say(why)),
+            (Ok(Opened { name, text, .. }), _) if may_be_diagram(&name) && presence(&text).is_none() => {
+                dispatcher.emit(Action::Say(say!(
+                    "{name} has no Mermaid sequence diagram. One begins with the line “sequenceDiagram”.",
+                    "{name} 里没有 Mermaid 时序图。时序图以 sequenceDiagram 这一行开头。"
+                )));
+            }
             (Ok(opened), Some(receiver)) => receiver.emit(opened),
             (Ok(opened), None) => {
                 WAITING.set(Some(opened));

@@ -12,9 +12,9 @@
 //! Completion, hover help, the reference panel and the tables of `docs/reference/language.md` all come from
 //! `static/editor/reference.json`. The tutorial panel renders `docs/guide/playground.md` or its translation.
 
-pub mod diagram;
+mod diagram;
 pub mod drafts;
-mod editor;
+pub mod editor;
 pub mod file;
 mod help;
 mod pane;

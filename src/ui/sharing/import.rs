@@ -55,7 +55,7 @@ pub fn install(dispatcher: &Dispatcher) {
 /// Opens the run embedded in a file, or shows the error.
 fn open(dispatcher: &Dispatcher, file: File) {
     let name = file.name().to_ascii_lowercase();
-    if [".py", ".mmd", ".mermaid", ".md"].iter().any(|ending| name.ends_with(ending)) {
+    if name.ends_with(".py") {
         return playground::file::open(dispatcher, file);
     }
     // Elsewhere, such a file may be a history.
@@ -63,6 +63,7 @@ fn open(dispatcher: &Dispatcher, file: File) {
     if name.ends_with(".sql") || (is_log && environment::element(sql::PAGE_ID).is_some()) {
         return sql::open_file(dispatcher, file);
     }
+    let may_be_diagram = playground::file::may_be_diagram(&name);
     let dispatcher = dispatcher.clone();
     spawn_local(async move {
         let Some(head_and_tail) = head_and_tail(&file).await else {
@@ -77,6 +78,8 @@ fn open(dispatcher: &Dispatcher, file: File) {
                 drop(window().location().set_hash(&link));
                 dispatcher.emit(Action::Say(REOPENED));
             }
+            // Unless it was exported with its link.
+            Some(Reply::History | Reply::Refused(_)) if may_be_diagram => playground::file::open(&dispatcher, file),
             // PostgreSQL's log in JSON looks like a history.
             Some(Reply::History) if mentions("\"error_severity\"") => sql::open_file(&dispatcher, file),
             Some(Reply::Refused(_)) if (is_log && !history::is_shown()) || mentions("deadlock") => {

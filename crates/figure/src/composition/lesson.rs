@@ -1,11 +1,11 @@
 //! A counterexample as three tries: the run without faults, the counterexample, and its fix. The runs supply the sentences.
 
 use super::change::{Change, query, text};
-use super::record::deed;
+use super::record::{deed, time_of};
 use super::{Entry, blank};
 use crate::ShownRun;
 use crate::edits::{FigureEdit, Runs, encoding, stored_after};
-use crate::live::{Guide, Played, halfway, violations};
+use crate::live::{Guide, Played, violations};
 use crate::neighbours::fix_description;
 use faultline_protocol::Value;
 use faultline_scenario::words::Words;
@@ -69,12 +69,9 @@ fn edit(tries: &[Entry]) -> FigureEdit {
 /// The keys `step` and `ends`. A step stops just before its fault, and says what has happened last.
 fn steps(run: &ShownRun, given: &[Fault], end: Instant) -> [Entry; 2] {
     let mut inputs = Vec::new();
-    for (fault, injected) in run.scenario.faults.iter().zip(&run.trace.injected).filter(|(it, _)| !given.contains(it)) {
-        let message = run.trace.messages.iter().find(|message| Some(message.name) == fault.message());
-        let just_before =
-            |step: &u32| Instant::from_micros(run.trace.steps[*step as usize].at.as_micros().saturating_sub(1));
-        let at = message.map(|message| halfway(run, message)).or(injected.first().map(just_before));
-        inputs.extend(at.filter(|at| *at <= end).map(|at| (at, fault)));
+    for fault in run.scenario.faults.iter().filter(|fault| !given.contains(fault)) {
+        let at = time_of(run, fault).filter(|at| *at <= end);
+        inputs.extend(at.map(|at| (Instant::from_micros(at.as_micros().saturating_sub(1)), fault)));
     }
     sort_by_key(&mut inputs, |(at, _)| *at);
 

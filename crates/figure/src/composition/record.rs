@@ -72,12 +72,16 @@ impl Recording {
     }
 }
 
-/// When the user has injected a fault. That is known only of those that Live makes.
-fn time_of(run: &ShownRun, fault: &Fault) -> Option<Instant> {
+/// When a fault is injected, or halfway along the message that it hits.
+pub(super) fn time_of(run: &ShownRun, fault: &Fault) -> Option<Instant> {
     if let Some(name) = fault.message() {
         return Some(halfway(run, run.trace.messages.iter().find(|message| message.name == name)?));
     }
-    if let Some(InjectionPoint::At(at)) = fault.injection_point() { Some(at) } else { None }
+    if let Some(InjectionPoint::At(at)) = fault.injection_point() {
+        return Some(at);
+    }
+    let index = run.scenario.faults.iter().position(|own| own == fault)?;
+    Some(run.trace.steps[*run.trace.injected.get(index)?.first()? as usize].at)
 }
 
 pub(super) fn deed(run: &ShownRun, fault: &Fault) -> Vec<Entry> {

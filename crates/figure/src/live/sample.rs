@@ -7,9 +7,10 @@ use crate::composition::Command;
 use faultline_scenario::Scenario;
 use faultline_sim::driver::Limits;
 use faultline_sim::fault::InjectionPoint;
-use faultline_sim::time::Instant;
+use faultline_sim::time::{Instant, Span};
 
 const EVENTS_MAX: u32 = 400;
+const WORKLOAD: Span = Span::seconds(3_600);
 /// Enough for every node to start.
 const STARTUP_EVENTS: u32 = 24;
 /// The time between two buttons, in typical latencies.
@@ -49,7 +50,9 @@ pub fn sample(run: &ShownRun) -> Option<ShownRun> {
     let at = |index: u64| run.warmed_up() + run.topology.base_latency.times(SPACING_LATENCIES * index);
     faults.extend(operations.zip(1..).filter_map(|(fault, index)| fault.at_point(InjectionPoint::At(at(index)))));
 
-    let until = (at(faults.len() as u64) + run.outage()).since(Instant::START);
+    // A program has a workload of its own, which may sleep for long.
+    let wait = if scenario.protocol.source().is_some() { WORKLOAD } else { run.outage() };
+    let until = (at(faults.len() as u64) + wait).since(Instant::START);
     let limits = Limits { events_max: EVENTS_MAX, ..Limits::default() };
     Some(ShownRun::within(Scenario { faults, until, schedule: None, figure_edits: None, ..scenario.clone() }, limits))
 }
