@@ -142,10 +142,10 @@ fn a_diagram_reaches_a_counterexample_and_its_fix_without_any_python() {
     );
 
     for (query, verdict) in [
-        ("twice=2", "Violated: “charge $30” happens at most once"),
+        ("twice=2", "Violated: charge $30 happens at most once"),
         ("twice=2&retry=off", "Verified"),
         ("twice=2&idempotent=on", "Verified"),
-        ("lost=2", "Not met: “charge $30” is not lost"),
+        ("lost=2", "Not met: charge $30 is not lost"),
         ("lost=2&retry=on", "Verified"),
     ] {
         let (_, out) = cli(&["explore", &format!("{file}?{query}")]);

@@ -55,5 +55,6 @@ pub mod talk;
 mod variants;
 pub mod wire;
 
+pub use neighbours::fix_description;
 pub use resolved::{Resolved, named_run};
 pub use shown_run::ShownRun;

@@ -180,7 +180,7 @@ fn remedy(scenario: &Scenario, parameter: &Parameter) -> Option<Value> {
 }
 
 /// What a switch fixes, in its author's words. Any other switch may only turn the workload off.
-pub(crate) fn fix_description(switch: &Parameter) -> Option<&str> {
+pub fn fix_description(switch: &Parameter) -> Option<&str> {
     let comment = &*switch.help.en;
     let marked = FIX_PREFIXES.iter().find_map(|prefix| comment.strip_prefix(prefix));
     let words = match marked {

@@ -418,7 +418,7 @@ impl Writer<'_> {
 
         if let Some(handler) = self.twice {
             let (node, step) = self.step(handler);
-            let title = self.said(&say!("“{step}” happens at most once", "“{step}”最多执行一次"));
+            let title = self.said(&say!("{step} happens at most once", "{step}最多执行一次"));
             self.text += &format!(
                 "\n\n@always\ndef at_most_once():\n    \"\"{}\"\"\n    return {node}.handled <= 1\n",
                 quoted(&title)
@@ -426,7 +426,7 @@ impl Writer<'_> {
         }
         if let Some(handler) = self.lost {
             let (node, step) = self.step(handler);
-            let title = self.said(&say!("“{step}” is not lost", "“{step}”不会丢失"));
+            let title = self.said(&say!("{step} is not lost", "{step}不会丢失"));
             self.text += &format!("\n\n@eventually\ndef not_lost():\n    \"\"{}\"\"\n", quoted(&title));
 
             let guards = self.tasks[handler].guards.iter();

@@ -383,7 +383,9 @@ impl<'a> Reader<'a> {
         };
         let from = from.trim().trim_end_matches("()");
         let to = to.trim().trim_start_matches(['+', '-']).trim_start_matches("()");
-        if [from, to].iter().any(|id| id.trim().is_empty() || id.contains(['<', '>'])) {
+        // Without a colon, a text would become part of a new participant's name.
+        let is_unclear = ends == line && self.diagram.participants.iter().all(|known| known.id != to.trim());
+        if is_unclear || [from, to].iter().any(|id| id.trim().is_empty() || id.contains(['<', '>'])) {
             return Ok(None);
         }
 

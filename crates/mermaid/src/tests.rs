@@ -190,9 +190,12 @@ fn any_words_make_names_and_stay_text() {
 
 #[test]
 fn what_is_not_converted_is_listed_and_what_cannot_be_is_refused_on_its_line() {
-    let text = "sequenceDiagram\nrect rgb(0, 0, 0)\nA->>B: x\nend\ndestroy B\nA => B: y\nend";
+    let text = "sequenceDiagram\nrect rgb(0, 0, 0)\nA->>B: x\nend\ndestroy B\nA => B: y\nend\nB-->>A yes";
     let skipped = converted(text, Answers::default()).skipped;
-    assert_eq!(skipped, [(5, "destroy B"), (6, "A => B: y"), (7, "end")].map(|(line, text)| (line, text.to_owned())));
+    assert_eq!(
+        skipped,
+        [(5, "destroy B"), (6, "A => B: y"), (7, "end"), (8, "B-->>A yes")].map(|(line, text)| (line, text.to_owned()))
+    );
 
     let many: String = (0..17).map(|node| format!("A->>N{node}: x\n")).collect();
     for (lines, line, why) in [

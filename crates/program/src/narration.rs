@@ -152,7 +152,9 @@ fn consequences(context: &EventContext, before: &ProgramNode, node: &ProgramNode
     let system = node.system();
     let mut all = Vec::new();
     let report = node.report.as_ref().filter(|_| has_run(context));
-    if let Some(Uncaught { method, exception, .. }) = report.and_then(|report| report.uncaught.as_ref()) {
+    if let Some(Uncaught { method, exception, .. }) = report.and_then(|report| report.uncaught.as_ref())
+        && titles::label_of_method(&system.module, system.module.name(*method)).is_none()
+    {
         let method = system.module.name(*method);
         all.push(say!("ends {method}() with {exception}", "{method}() 因 {exception} 而结束"));
     }

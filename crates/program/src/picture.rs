@@ -104,8 +104,11 @@ pub fn message(system: &System, message: &Message) -> Option<(String, String)> {
     if let (Body::Response { .. }, Some(reply)) = (&sent.body, reply) {
         return Some((reply.to_owned(), reply.to_owned()));
     }
-    if let (Body::Request { .. }, Some(label)) = (&sent.body, titles::label_of_method(&system.module, method)) {
-        return Some((label.to_owned(), label.to_owned()));
+    // A failure's text has the names in the code, which a label is there to replace.
+    match (&sent.body, titles::label_of_method(&system.module, method)) {
+        (Body::Request { .. }, Some(label)) => return Some((label.to_owned(), label.to_owned())),
+        (Body::Failure { .. }, Some(_)) => return Some(("Failed".to_owned(), "Failed".to_owned())),
+        _ => {}
     }
 
     Some(match sent.body {

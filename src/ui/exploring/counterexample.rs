@@ -95,9 +95,15 @@ fn lesson_button(app: &AppContext) -> Html {
         "Write three tries: without faults, this counterexample, and its fix",
         "生成三个实验：无故障的运行、这个反例，以及它的修复",
     );
+    let is_checking = status == Some(FixStatus::Checking);
+    let name = app.text(&if is_checking {
+        Text::new("Checking the fix…", "正在检查修复…")
+    } else {
+        Text::new("Make this a figure", "做成交互图")
+    });
     html! {
-        <button class="button" id="make-figure" title={app.text(&hint)} disabled={status == Some(FixStatus::Checking)} {onclick}>
-            { app.text(&Text::new("Make this a figure", "做成交互图")) }
+        <button class="button" id="make-figure" title={app.text(&hint)} aria-label={name.clone()} disabled={is_checking} {onclick}>
+            { icon(icon::EDIT) }<span>{ name }</span>
         </button>
     }
 }

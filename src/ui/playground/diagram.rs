@@ -59,7 +59,7 @@ fn questions(answers: Answers, conversion: &Conversion, app: &AppContext, link: 
                 <select class="field" {id} {onchange}>
                     <option value="" selected={chosen.is_none()}>{ app.text(&Text::new("None", "无")) }</option>
                     for (number, step) in &conversion.steps {
-                        <option value={number.to_string()} selected={chosen == Some(*number)}>{ format!("{number}. {step}") }</option>
+                        <option value={number.to_string()} selected={chosen == Some(*number)}>{ step }</option>
                     }
                 </select>
             </label>
@@ -73,7 +73,8 @@ fn questions(answers: Answers, conversion: &Conversion, app: &AppContext, link: 
     });
 
     html! {
-        <>
+        <details open=true>
+            <summary>{ app.text(&Text::new("Converted from a Mermaid diagram", "由 Mermaid 时序图转换而来")) }</summary>
             <p role="status">{ app.text(&MODELS_ONLY) }</p>
             if !conversion.skipped.is_empty() {
                 <ul class="program-warning" id="unconverted">
@@ -97,6 +98,6 @@ fn questions(answers: Answers, conversion: &Conversion, app: &AppContext, link: 
                     </button>
                 </p>
             }
-        </>
+        </details>
     }
 }

@@ -1,5 +1,6 @@
 //! What the playground adds to a scenario's screen: the program's pane, and the tabs and current line of narrow screens.
 
+use super::diagram::Diagram;
 use super::editor::{EDITOR_ID, TEXT_ID};
 use super::workspace::{Message, Workspace};
 use super::{FOREIGN, PROGRAM, diagram, drafts, file, help};
@@ -156,7 +157,18 @@ fn status(workspace: &Workspace, app: &AppContext, link: &Scope<Workspace>) -> H
     let changed = workspace.notices.lines(workspace.document.text());
     let changed_lines = Text::list(changed.iter().map(faultline_protocol::card::literal));
     let noun = if changed.len() == 1 { "line" } else { "lines" };
-    let source = app.state.player.run.scenario.protocol.source().filter(|_| workspace.error.is_none());
+    let source = app
+        .state
+        .player
+        .run
+        .scenario
+        .protocol
+        .source()
+        .filter(|_| workspace.error.is_none() && workspace.diagram.is_none());
+    let opened = match workspace.diagram {
+        Some(Diagram::Converted { .. }) => Text::new("Converted the diagram.", "已转换时序图。"),
+        _ => Text::new("Opened another program.", "已打开另一个程序。"),
+    };
     html! {
         <div class="program-status" role="status">
             if let Some(error) = error {
@@ -199,7 +211,7 @@ fn status(workspace: &Workspace, app: &AppContext, link: &Scope<Workspace>) -> H
             { drafts::warning(app, "program-warning") }
             if workspace.replaced.is_some() {
                 <p>
-                    <span>{ app.text(&Text::new("Opened another program.", "已打开另一个程序。")) }</span>
+                    <span>{ app.text(&opened) }</span>
                     <button class="button" id="undo-program" onclick={link.callback(|_| Message::Undo)}>
                         { app.text(&words::UNDO) }
                     </button>

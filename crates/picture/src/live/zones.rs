@@ -29,9 +29,8 @@ pub(super) fn draw(source: &Source) -> Option<Sprite> {
 
         // One frame must not seem to have a node that is outside the zone.
         let mut others = slots.iter().zip(0..=u8::MAX).filter(|(_, node)| !members.contains(&NodeId(*node)));
-        let areas = if others.any(|(slot, _)| slot.body().meets(&whole)) { extents } else { vec![whole] };
-        for area in areas.into_iter().map(|area| area.grown(PADDING_PX)) {
-            let frame = Area { height: area.height + NAME_PX - PADDING_PX / 2.0, ..area };
+        let areas = if others.any(|(slot, _)| slot.body().meets(&frame_of(whole))) { extents } else { vec![whole] };
+        for frame in areas.into_iter().map(frame_of) {
             svg::rect(&mut text, "zone", frame, 10.0);
             let corner = (frame.x + PADDING_PX, frame.y + frame.height - 6.0);
             let name = zone.name.in_language(source.language);
@@ -49,6 +48,11 @@ pub(super) fn draw(source: &Source) -> Option<Sprite> {
         }
     }
     (!text.is_empty()).then(|| Sprite::new(Key::Zones, Point::ORIGIN, &text))
+}
+
+fn frame_of(nodes: Area) -> Area {
+    let area = nodes.grown(PADDING_PX);
+    Area { height: area.height + NAME_PX - PADDING_PX / 2.0, ..area }
 }
 
 fn enclosing(one: Area, other: Area) -> Area {

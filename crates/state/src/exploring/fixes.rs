@@ -8,7 +8,7 @@ use crate::history::History;
 use crate::shared::Shared;
 use crate::verdict::fails;
 use crate::{ScenarioEdit, partial_run};
-use faultline_figure::ShownRun;
+use faultline_figure::{ShownRun, fix_description};
 use faultline_protocol::entry::{SuggestedChange, Suggestion};
 use faultline_protocol::{Parameter, ParameterKind, Value};
 use faultline_scenario::Scenario;
@@ -83,7 +83,10 @@ impl Candidates {
         let all = CATALOGUE.scenarios_in(scenario.protocol).flat_map(|listed| listed.scenario_spec.suggestions);
 
         let mut remaining = Vec::new();
-        remaining.extend(parameters.iter().filter_map(|parameter| remedy(scenario, parameter, property)));
+        // A switch that its author calls a fix comes before one that may only turn a feature off.
+        let (declared, others): (Vec<_>, Vec<_>) = parameters.iter().partition(|it| fix_description(it).is_some());
+        remaining
+            .extend(declared.into_iter().chain(others).filter_map(|parameter| remedy(scenario, parameter, property)));
         for suggestion in own.iter().chain(all) {
             if remaining.iter().all(|known: &Candidate| known.name != suggestion.name)
                 && let Some(ScenarioEdit::Set(key, value)) = setting_of(&run, suggestion)

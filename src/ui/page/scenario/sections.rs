@@ -173,10 +173,11 @@ fn checked_summary(app: &AppContext) -> Text {
     let is_violated = |result: &&_| verdict::at_end(result) == verdict::PropertyStatus::Violated;
     let count = verdicts.len();
     let violated = verdicts.iter().filter(is_violated).count();
+    let noun = if count == 1 { "property" } else { "properties" };
     match violated {
-        0 => say!("{count} properties · model limitations", "{count} 条性质 · 模型的局限"),
+        0 => say!("{count} {noun} · model limitations", "{count} 条性质 · 模型的局限"),
         _ => say!(
-            "{count} properties, {violated} violated · model limitations",
+            "{count} {noun}, {violated} violated · model limitations",
             "{count} 条性质，{violated} 条被违反 · 模型的局限"
         ),
     }
