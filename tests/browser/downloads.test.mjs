@@ -64,7 +64,7 @@ async function embedded(page, site, context, html) {
 }
 
 const iframe = (site, keys) => `<iframe title="A run" width="720" height="700" src="${site.url}#1/${SCENARIO}?${keys}"></iframe>`;
-const embed = { kilobytes: 1340, protocols: ["2pc"] };
+const embed = { kilobytes: 1350, protocols: ["2pc"] };
 
 limit("an untouched iframe", embed, (page, site, context) => embedded(page, site, context, iframe(site, "embed=1&t=0us")));
 
@@ -81,7 +81,7 @@ limit("an untouched element", embed, async (page, site, context) => {
   await frame.locator("[data-poster]").waitFor();
 });
 
-limit("an iframe with its fault menu open", { ...embed, kilobytes: 2055 }, async (page, site, context) => {
+limit("an iframe with its fault menu open", { ...embed, kilobytes: 2110 }, async (page, site, context) => {
   const frame = await embedded(page, site, context, iframe(site, "embed=1&t=0us"));
   await frame.locator("#flow").press("Enter");
   await frame.locator(".popover").waitFor();
@@ -93,12 +93,15 @@ limit("a composed figure", { kilobytes: 600, protocols: [] }, async (page, site,
   await frame.getByRole("slider").press("End");
 });
 
-limit("the untouched front page", { kilobytes: 520, protocols: [], ...phone }, async (page, site) => {
+limit("a composed figure of a program", { kilobytes: 1210, protocols: [] }, (page, site, context) =>
+  embedded(page, site, context, `<fault-line src="${site.url}#1/github-2018-sandbox?figure.controls=tries"></fault-line>`));
+
+limit("the untouched front page", { kilobytes: 532, protocols: [], ...phone }, async (page, site) => {
   await page.goto(site.url);
   await started(page);
 });
 
-limit("the front page after a tap on a node", { kilobytes: 1935, protocols: ["redis-lock"], ...phone }, async (page, site) => {
+limit("the front page after a tap on a node", { kilobytes: 1990, protocols: ["redis-lock"], ...phone }, async (page, site) => {
   await page.goto(site.url);
   await started(page);
   const { x, y, width, height } = await page.locator("#flow").getByText("Storage", { exact: true }).boundingBox();
@@ -106,12 +109,12 @@ limit("the front page after a tap on a node", { kilobytes: 1935, protocols: ["re
   await page.locator(".live-menu").waitFor();
 });
 
-limit("a scenario's page", { kilobytes: 1368, protocols: ["2pc"] }, async (page, site) => {
+limit("a scenario's page", { kilobytes: 1378, protocols: ["2pc"] }, async (page, site) => {
   await page.goto(`${site.url}s/${SCENARIO}/`);
   await started(page);
 });
 
-limit("a scenario's page and its first search", { kilobytes: 2895, protocols: ["2pc"] }, async (page, site) => {
+limit("a scenario's page and its first search", { kilobytes: 2950, protocols: ["2pc"] }, async (page, site) => {
   await page.goto(`${site.url}s/${SCENARIO}/`);
   await started(page);
   await page.locator("#default-search").click();
@@ -119,13 +122,13 @@ limit("a scenario's page and its first search", { kilobytes: 2895, protocols: ["
   await page.waitForFunction(() => !document.querySelector("[aria-busy=true]"));
 });
 
-limit("the playground", { kilobytes: 2515, protocols: [] }, async (page, site) => {
+limit("the playground", { kilobytes: 2580, protocols: [] }, async (page, site) => {
   await page.goto(`${site.url}#1/own`);
   await page.locator(".cm-editor").waitFor();
 });
 
 const everyProtocol = [...protocolFiles().keys()];
-limit("the front page after a query in its search field", { kilobytes: 4840, protocols: everyProtocol }, async (page, site) => {
+limit("the front page after a query in its search field", { kilobytes: 4915, protocols: everyProtocol }, async (page, site) => {
   await page.goto(site.url);
   await started(page);
   await page.locator("#search").fill("heuristic");

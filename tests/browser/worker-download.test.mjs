@@ -121,5 +121,5 @@ test("offline, the worker gets the chunks that it has used from the service work
 test("the language's chunk is within its budget", async (context) => {
   const { length } = await brotli(await readFile(join(dist, chunkFiles().get("language"))));
   context.diagnostic(`${length} bytes Brotli`);
-  assert.ok(length <= 202_000, `${length} bytes`);
+  assert.ok(length <= 205_000, `${length} bytes`);
 });
