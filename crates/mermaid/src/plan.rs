@@ -125,7 +125,7 @@ pub(crate) fn steps(diagram: &Diagram, tasks: &[Task]) -> Vec<(usize, String)> {
         let handlers: Vec<&Task> = tasks.iter().filter(|task| task.handles(index)).collect();
         if matches!(handlers[..], [only] if only.guards.iter().all(|guard| matches!(guard, Guard::Branch(..)))) {
             let [from, to] = [from, to].map(|node| &diagram.participants[*node].label);
-            steps.push((index + 1, format!("{from} → {to}: {text}")));
+            steps.push((index + 1, format!("{text} ({from} → {to})")));
         }
     }
     steps

@@ -147,7 +147,7 @@ fn a_request_with_its_nested_messages_and_its_response_is_a_handler() {
     let handler = "    def post_orders(self):  # label: POST /orders\n        card_provider.charge_30()\n        return \"201 Created\"\n";
     assert!(program.contains(handler) && program.contains(&*MODELS_ONLY.en), "{program}");
     assert!(program.contains("shopper = ShopperClient()\n"), "{program}");
-    assert_eq!(steps[1], (2, "Checkout API → Card provider: charge $30".to_owned()));
+    assert_eq!(steps[1], (2, "charge $30 (Checkout API → Card provider)".to_owned()));
     assert_eq!((steps.len(), skipped.len()), (2, 0));
 
     let run = ShownRun::of(scenario);

@@ -121,7 +121,9 @@ fn worded(node: &ProgramNode, message: &Message) -> Option<String> {
         (Body::Request { .. }, Some(Component::Redis)) => {
             redis::command(method, &system.named_arguments(sent, message.name.to.0)).unwrap_or(what)
         }
-        (Body::Request { .. }, _) if titles::label_of_method(&system.module, method).is_some() => {
+        (Body::Request { .. } | Body::Response { .. }, _)
+            if titles::label_of_method(&system.module, method).is_some() =>
+        {
             format!("“{}”", excerpt(&what, PRINTED_MAX))
         }
         _ => what,
