@@ -132,6 +132,30 @@ fn every_flashcard_has_its_own_key() {
 }
 
 #[test]
+fn a_claim_about_a_product_names_its_version_or_its_limit() {
+    for (id, english, chinese) in [
+        ("which-scheme", "partition, pause or crash", "网络分区、停顿或宕机"),
+        ("redis-lock", "DELEX key IFEQ value", "DELEX key IFEQ value"),
+        ("redlock", "deprecated RedLock", "已弃用 RedLock"),
+        ("redlock", "RFencedLock", "RFencedLock"),
+        ("zookeeper-lock", "3.9.3", "3.9.3"),
+        ("sessions", "Tomcat 6 or 7", "Tomcat 6 或 7"),
+        ("sessions", "individual attributes", "按属性写入"),
+        ("ordering", "zero-based position", "下标"),
+    ] {
+        let stop = STOPS.iter().find(|stop| stop.id == id).unwrap();
+        let chapter = CHAPTERS.iter().find(|chapter| chapter.id == stop.chapter).unwrap();
+
+        let mut texts = vec![&chapter.answer];
+        texts.extend(chapter.follow_ups.iter().map(|asked| &asked.better));
+        texts.extend(stop.points.iter().map(|point| &point.text));
+        texts.extend(stop.tables.iter().map(|table| &table.words));
+        texts.extend(stop.tables.iter().flat_map(|table| table.rows).flat_map(|row| row.cells));
+        assert!(texts.iter().any(|text| text.en.contains(english) && text.zh.contains(chinese)), "{id}: {english}");
+    }
+}
+
+#[test]
 fn every_row_of_a_table_has_all_its_results() {
     let tables = STOPS.iter().flat_map(|stop| Alternatives::of_stop(stop.id, KNOWN).unwrap());
     let counts = tables.map(|Alternatives { table, results }| {

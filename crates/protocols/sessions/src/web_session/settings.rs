@@ -29,10 +29,10 @@ settings! {
         storage: Storage = choice("keeping")
             .named("Session storage", "会话存储方式")
             .help(
-                "Where sessions are stored. A container's session manager loads and saves the whole session; Spring \
-                 Session writes only the attributes that a request has set.",
-                "会话保存在哪里。容器的会话管理器在请求开始时读入整个会话，结束时整个写回；Spring Session 只写这次请求\
-                 设置过的属性。",
+                "Where sessions are stored. Some container session managers, such as RedisSessionManager, load and \
+                 save the whole session; Spring Session writes only the attributes that a request has set.",
+                "会话保存在哪里。有些容器会话管理器（如 RedisSessionManager）在请求开始时读入整个会话，\
+                 结束时整个写回；Spring Session 只写这次请求设置过的属性。",
             )
             .source(
                 "Tomcat: the default, StandardManager, keeps sessions in memory",

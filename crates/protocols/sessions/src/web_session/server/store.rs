@@ -1,8 +1,8 @@
 //! Sessions in Redis, and the token denylist.
 //!
-//! *Container-managed* (Tomcat session managers for Redis): a request loads the whole serialized session from one key,
-//! and saves all of it with a new TTL (`SET … PX`). That overwrites concurrent updates, and resurrects a session that
-//! was deleted meanwhile.
+//! *Container-managed* (`RedisSessionManager`, for Tomcat 6 and 7): a request loads the whole serialized session from
+//! one key, and saves all of it with a new TTL (`SET … PX`). That overwrites concurrent updates, and resurrects a
+//! session that was deleted meanwhile. Redisson's Tomcat manager, which writes individual attributes, is not modelled.
 //!
 //! *Spring Session* (`RedisSessionRepository`): a session is a hash. A request loads all fields, checks that the
 //! session still exists, writes only the attributes that it has set, and renews the TTL. Concurrent updates conflict
