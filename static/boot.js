@@ -24,6 +24,10 @@
     if (own && !location.hash) root.dataset.language = language = own;
     if (!location.hash) history.replaceState(true, "", opens);
   }
+  // The header of a static page leads here, to a section and in its language. Shared links must not inherit its query.
+  const [query, sought, isChinese] = /^[?](search|topics|incidents)?&?(zh)?$/.exec(location.search) ?? [];
+  if (query) history.replaceState(history.state, "", location.pathname + location.hash);
+  if (isChinese) root.dataset.language = language = "zh";
   root.lang = /^zh/.test(language) ? "zh-Hans" : "en";
   // The first frame that stands in the page is not that of any other address. The front page has two.
   const front = /^#?(1\/)?$/;
@@ -72,12 +76,7 @@
     section.focus({ preventScroll: true });
   }
 
-  // The header of a static page leads here. Shared links must not inherit its query.
-  const [, sought] = /^[?](search|topics|incidents)$/.exec(location.search) ?? [];
-  if (sought) {
-    history.replaceState(history.state, "", location.pathname + location.hash);
-    whenPresent(`#${sought}`, reveal);
-  }
+  if (sought) whenPresent(`#${sought}`, reveal);
 
   // A history entry keeps what was typed into the search field (src/ui/page/contents.rs).
   if (typeof history.state === "string" && front.test(location.hash)) {
@@ -252,6 +251,7 @@
       const buttons = [button(say("Retry", "重试"), () => answer(true))];
       // Before the app has started there is nothing to go back to.
       if (document.querySelector(started)) buttons.push(button(say("Cancel", "取消"), () => answer(false)));
+      if (isKept && self === top) buttons.push(Object.assign(document.createElement("a"), { href: new URL(say("saved/", "saved/zh/"), keeper), textContent: say("Saved pages", "已保存的页面") }));
       const notice = showNotice("unavailable", "alert", unavailable(), ...buttons);
       addEventListener("online", () => answer(true), { once: true });
       nextLink().then(() => answer(false));
@@ -497,7 +497,10 @@
   const linkLengthMax = 64 * 1024;
   addEventListener("message", (event) => {
     const { data, origin, source } = event;
-    if (!rest || source !== parent || data?.faultline !== 1) return;
+    if (source !== parent || data?.faultline !== 1) return;
+    // The element hides its frame until that is ready, and so must tell its reader what the frame would.
+    if (data.ask === "status") return source.postMessage({ faultline: 1, hasFailed: Boolean(document.querySelector("#failure, #unavailable, #updated")) }, "*");
+    if (!rest) return;
     const hasLink = ["load", "return"].includes(data.do) && typeof data.link === "string" && data.link.length <= linkLengthMax;
     const need = hasLink ? `#${data.link.split("#").pop()}` : "#";
     if (!commands.mustHold(need)) return;
@@ -542,31 +545,17 @@
     load("");
   });
 
-  /** Has the service worker (static/sw.js) cache what the page and its workers have used, and will use. */
-  async function keepUsedFiles() {
-    await keepers.register(keeper);
-    const registration = await keepers.ready;
-    const reportAll = () => registration.active.postMessage({ files: [...usedFiles], module: new URL(wasm, location).href });
-    reportAll();
-    // An updated service worker has not heard the report.
-    if (isKept) keepers.addEventListener("controllerchange", reportAll);
-    report = (files) => registration.active.postMessage({ files });
+  /** A frame only says what it uses. A page of this site that has it keeps that for offline use (static/offline.js). */
+  function reportUsedFiles() {
+    const channel = new BroadcastChannel("faultline-used");
+    // The figure must also take input offline.
+    const forInput = figureList ? [] : wanted("").map(({ file }) => new URL(file, location).href);
+    const report = (entries) => channel.postMessage([...entries.map(({ name }) => name), ...forInput, new URL(".", keeper).href]);
+    new PerformanceObserver((list) => report(list.getEntries())).observe({ type: "resource", buffered: true });
   }
 
-  const usedFiles = new Set();
-  let report;
-  function noteUsed(addresses) {
-    const files = addresses.filter((address) => !usedFiles.has(address));
-    files.forEach((file) => usedFiles.add(file));
-    if (files.length) report?.(files);
-  }
-
-  const mayKeep = self === top && parts.length > 0 && Boolean(keepers);
-  if (mayKeep) {
-    new PerformanceObserver((list) => noteUsed(list.getEntries().map(({ name }) => name))).observe({ type: "resource", buffered: true });
-    new BroadcastChannel("faultline-used").onmessage = ({ data }) => noteUsed(data);
-    whenPresent(started, () => keepUsedFiles().catch(() => {}));
-  }
+  const mayKeep = parts.length > 0 && Boolean(keepers);
+  if (mayKeep) whenPresent(started, () => (self === top ? import(new URL("offline.js", keeper)).catch(() => {}) : reportUsedFiles()));
 
   /** A request that is waited for does not reach the service worker, so the parts that it has are loaded in advance. */
   async function loadCachedParts() {
@@ -586,7 +575,7 @@
     },
     async load(need, exports) {
       rest ??= exports;
-      start ??= mayKeep && isKept ? loadCachedParts().catch(() => {}) : Promise.resolve();
+      start ??= mayKeep && isKept && self === top ? loadCachedParts().catch(() => {}) : Promise.resolve();
       const [isLoaded] = await Promise.all([load(need), start]);
       return isLoaded;
     },

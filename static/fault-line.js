@@ -16,6 +16,10 @@
 :host([composed]){background:none}
 iframe{position:absolute;inset:0;width:100%;height:100%;border:0;opacity:0}
 button{position:absolute;z-index:1;left:12px;bottom:6px;height:40px;padding:0 24px;font:600 15px system-ui;cursor:pointer;border:0;border-radius:24px;background:CanvasText;color:Canvas}
+p{position:absolute;z-index:2;left:50%;top:min(40%,180px);translate:-50% -50%;width:max-content;max-width:80%;margin:0;padding:10px 16px;border-radius:12px;font:15px/1.4 system-ui;text-align:center;background:CanvasText;color:Canvas;animation:late .5s step-end}
+p:empty{display:none}
+p button{position:static;display:block;margin:8px auto 0;background:Canvas;color:CanvasText}
+@keyframes late{0%{opacity:0}}
 span{display:inline-block;width:11px;height:13px;margin-right:10px;background:currentColor;clip-path:polygon(0 0,100% 50%,0 100%)}`);
   // The picture is the host's, in the place that is ours.
   const put = (it, style) => it && (it.style.cssText += `margin:0;border:0;padding:0;max-width:none;max-height:none;float:none;${style}`.replaceAll(";", "!important;"));
@@ -37,6 +41,7 @@ span{display:inline-block;width:11px;height:13px;margin-right:10px;background:cu
     // A copy of the element, as caches and saved pages keep it, has nothing of this.
     root = this.attachShadow({ mode: "open" });
     picture = document.createElement("div");
+    notice = Object.assign(document.createElement("p"), { role: "status" });
 
     connectedCallback() {
       all.add(this);
@@ -44,7 +49,7 @@ span{display:inline-block;width:11px;height:13px;margin-right:10px;background:cu
       if (!this.sign) {
         this.root.adoptedStyleSheets = [sheet];
         this.picture.append(document.createElement("slot"));
-        this.root.append(this.picture, (this.sign = this.button()));
+        this.root.append(this.picture, (this.sign = this.button()), this.notice);
       }
       this.resize();
       this.picture.hidden = this.reveals();
@@ -126,12 +131,34 @@ span{display:inline-block;width:11px;height:13px;margin-right:10px;background:cu
     // What says that the picture can be played, for eyes, keys and screen readers.
     button() {
       const button = document.createElement("button");
-      const word = /^zh/i.test(this.lang || document.documentElement.lang) ? "播放" : "Play";
+      const word = this.say("Play", "播放");
       button.type = "button";
       button.part = "play";
       button.ariaLabel = `${word}: ${this.alt()}`;
       button.append(document.createElement("span"), word);
       return button;
+    }
+
+    say(english, chinese) {
+      return /^zh/i.test(this.lang || document.documentElement.lang) ? chinese : english;
+    }
+
+    // Says that the figure is "loading" or has "failed", unless a poster stands in for it that nobody has pressed.
+    tell(state = this.state) {
+      this.state = state;
+      const told = this.asked || !this.hasPoster() ? state : "";
+      if (told === this.told) return;
+      this.told = told;
+      this.notice.textContent = told && (told === "failed" ? this.say("The figure could not be loaded.", "图加载失败。") : this.say("Loading…", "正在加载…"));
+      if (told !== "failed") return;
+      const onclick = (event) => {
+        event.stopPropagation();
+        const orders = this.waiting ?? [];
+        this.close((this.lost = false));
+        this.open(true);
+        this.waiting = orders;
+      };
+      this.notice.append(Object.assign(document.createElement("button"), { textContent: this.say("Retry", "重试"), onclick }));
     }
 
     alt() {
@@ -173,6 +200,7 @@ span{display:inline-block;width:11px;height:13px;margin-right:10px;background:cu
       // What the link says itself it may not be told twice.
       const fresh = wants.filter((want, at) => !new RegExp(`[?&]${want.split("=")[0]}\\b`).test([link, ...wants.slice(0, at)].join("&")));
       this.waiting = [];
+      this.tell("loading");
       this.frame = Object.assign(document.createElement("iframe"), {
         src: `${base}#${link}${link.includes("?") ? "&" : "?"}${fresh.join("&")}`,
         title: this.alt(),
@@ -183,7 +211,14 @@ span{display:inline-block;width:11px;height:13px;margin-right:10px;background:cu
           let left = 240;
           clearInterval(this.greeting);
           this.waiting ??= [];
-          this.greeting = setInterval(() => (left-- ? this.post({ do: "hello" }) : this.close((this.lost = true))), 250);
+          this.unanswered = 0;
+          this.greeting = setInterval(() => {
+            if (!left--) return this.close((this.lost = true));
+            // The browser's error page does not answer at all.
+            if (this.unanswered++ > 12) this.tell("failed");
+            this.post({ ask: "status" });
+            this.post({ do: "hello" });
+          }, 250);
         },
       });
       this.root.append(this.frame);
@@ -195,6 +230,7 @@ span{display:inline-block;width:11px;height:13px;margin-right:10px;background:cu
       this.frame?.remove();
       this.frame = this.waiting = undefined;
       this.playing = this.left = false;
+      this.tell(this.lost ? "failed" : "");
       this.show(false);
       if (live.includes(this)) live.splice(live.indexOf(this), 1);
     }
@@ -221,6 +257,7 @@ span{display:inline-block;width:11px;height:13px;margin-right:10px;background:cu
       this.asked = true;
       this.left = this.lost = false;
       this.open(true);
+      this.tell();
       live.push(...live.splice(live.indexOf(this), 1));
       if (this.waiting) return this.waiting.push(order);
       this.post(order);
@@ -231,6 +268,7 @@ span{display:inline-block;width:11px;height:13px;margin-right:10px;background:cu
       if (event === "ready") {
         if (!this.waiting) return;
         clearInterval(this.greeting);
+        this.tell("");
         if (this.theme !== "auto") this.post({ do: "theme", theme: this.theme });
         if (this.now) this.post({ do: "return", link: this.now });
         if (this.now && this.running) this.post({ do: "play" });
@@ -291,6 +329,11 @@ span{display:inline-block;width:11px;height:13px;margin-right:10px;background:cu
   }
 
   addEventListener("message", ({ source, data }) => {
+    for (const it of all) {
+      if (!it.waiting || it.frame?.contentWindow !== source || data?.hasFailed === undefined) continue;
+      it.unanswered = 0;
+      it.tell(data.hasFailed ? "failed" : "loading");
+    }
     if (data?.faultline !== 1 || !["ready", "step", "beat", "verdict", "edit", "size", "next"].includes(data.event)) return;
     // The frame's window says who is speaking. Its origin is another behind a redirect.
     all.forEach((it) => it.frame?.contentWindow === source && it.hear(data));

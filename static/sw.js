@@ -1,66 +1,58 @@
-// Caches the files that the app has used, so that they work offline. Online, the newest page is always fetched. Frames never
-// register this (boot.js).
+// Keeps the pages that were opened or saved, so that they work offline. Online, the newest page is always fetched.
+//
+// Each version of the site has its own cache. Offline, a page gets its files and its frames from the cache that it came from, so
+// versions never mix. A cache is deleted once later ones have all its pages. static/offline.js says what to keep.
 "use strict";
 
 const scope = registration.scope;
 const begins = `faultline ${scope} `;
-const own = `${begins}used`;
-/** The content hash in a file's name, if it has one: such a file is the same in every version. */
-const hashOf = (address) => /-[0-9a-f]{16}/.exec(address.slice(scope.length))?.[0];
-/** Pages are not files of the app. */
-const isFile = (address) => address.startsWith(scope) && !new URL(address).pathname.endsWith("/");
-/** So long a page may take to begin to come before the kept one is shown, in milliseconds. */
+/** A file with a content hash in its name is the same in every version. */
+const isHashed = (address) => /-[0-9a-f]{16}/.test(address.slice(scope.length));
+const isPage = (address) => address.endsWith("/");
+/** An address as it is kept. No file or page depends on its query. */
+const plain = (address) => address.replace(/[?#].*/, "").replace(/\/index\.html$/, "/");
+/** So long a response may take to begin to come before the kept one is used, in milliseconds. */
 const patience = 4000;
 
 addEventListener("install", (event) => event.waitUntil(skipWaiting()));
 addEventListener("activate", (event) => event.waitUntil(clients.claim()));
 
-// A page reports the files that it has used, because some bypass this worker: those from before it took control, and blocking
-// requests. Its first report also names its module.
+/** The names of the caches, the latest first. */
+const versions = async () => (await caches.keys()).filter((name) => name.startsWith(begins)).reverse();
+const match = (address, cacheName) => caches.match(address, { cacheName, ignoreVary: true });
+
 addEventListener("message", (event) => {
-  const { files, module } = event.data;
-  const used = files.filter(isFile);
-  event.waitUntil(Promise.allSettled(used.map(keep)).then(() => module && keepIndex(module, used, event.source.url)).catch(() => {}));
+  const { version, addresses } = event.data;
+  if (!version) return;
+  const own = [...new Set(addresses.map(plain))].filter((address) => address.startsWith(scope));
+  // Storage may be full.
+  event.waitUntil(keepAll(own, version).catch(() => false).then((isKept) => event.ports[0].postMessage(isKept)));
 });
 
-/** The responses that are being written to the cache, by their addresses. */
-const writing = new Map();
+/** Files come before pages, which need them. Resolves to whether all are kept. */
+async function keepAll(addresses, version) {
+  const name = begins + version;
+  const cache = await caches.open(name);
+  const isLatest = (await versions())[0] === name;
 
-/** Caches a file that a page has fetched, from the HTTP cache if that has it. */
-async function keep(address) {
-  await writing.get(address);
-  const cache = await caches.open(own);
-  if (await cache.match(address, { ignoreVary: true })) return;
-  const earlier = hashOf(address) && (await caches.match(address, { ignoreVary: true }));
-  const response = earlier || (await fetch(address, { cache: "force-cache" }));
-  if (response.ok) await cache.put(address, response);
-}
-
-/** Caches the index that names this module, after the files that it starts with: offline, versions must not mix. */
-async function keepIndex(module, used, visited) {
-  const fitting = async (mode) => {
-    const response = await fetch(scope, { cache: mode });
-    return response.ok && !response.redirected && (await response.clone().text()).includes(hashOf(module)) && response;
+  const download = async (address, mode) => {
+    const response = await fetch(address, { cache: mode }).catch(() => undefined);
+    const fits = response?.ok && !response.redirected && (!isPage(address) || (await response.clone().text()).includes(version));
+    return fits ? response : undefined;
   };
-  const index = (await fitting("force-cache")) || (await fitting("no-cache"));
-  if (!index) return;
-  const html = await index.clone().text();
-  const cache = await caches.open(own);
+  const keep = async (address) => {
+    const kept = await match(address, name);
+    // A deployment that leaves the module alone can still change a text or a script.
+    if (kept && (isHashed(address) || !isLatest)) return true;
+    let response = (isHashed(address) && (await match(address))) || (await download(address, "force-cache"));
+    if (!kept) response ??= await download(address, "no-cache");
+    if (response) await cache.put(address, response);
+    return Boolean(response ?? kept);
+  };
 
-  // Offline, the index stands in for a scenario's page, which has other style sheets.
-  const linked = visited.startsWith(`${scope}s/`) ? html : html.replace(/<template[^]*<\/template>/, "");
-  const needed = [module, ...Array.from(linked.matchAll(/(?:href|src)="\.\/([^"]+\.(?:css|js))"/g), ([, file]) => scope + file)];
-  await Promise.all(needed.map(keep));
-  if ((await Promise.all(needed.map((file) => cache.match(file, { ignoreVary: true })))).includes(undefined)) return;
-
-  const before = await (await cache.match(scope))?.text();
-  await cache.put(scope, index);
-  if (before && before !== html) await remove(cache, (address) => isFile(address) && !hashOf(address) && !used.includes(address));
-}
-
-async function remove(cache, isObsolete) {
-  const obsolete = (await cache.keys()).filter(({ url }) => isObsolete(url));
-  await Promise.all(obsolete.map((request) => cache.delete(request, { ignoreVary: true })));
+  const files = await Promise.all(addresses.filter((address) => !isPage(address)).map(keep));
+  const pages = await Promise.all(addresses.filter(isPage).map(keep));
+  return [...files, ...pages].every(Boolean);
 }
 
 addEventListener("fetch", (event) => {
@@ -68,57 +60,87 @@ addEventListener("fetch", (event) => {
   if (request.method !== "GET" || !request.url.startsWith(scope)) return;
   if (request.mode === "navigate") {
     event.respondWith(page(request));
-    event.waitUntil(forget(event.resultingClientId));
-  } else if (isFile(request.url)) event.respondWith(file(event));
+    if (request.destination === "document") event.waitUntil(forget(event.resultingClientId));
+  } else if (!isPage(plain(request.url))) event.respondWith(file(event));
 });
 
-/** A file from the cache, else from the network; one that versions may differ in, the other way round. */
-async function file(event) {
-  const { url, cache } = event.request;
-  const download = async () => {
-    const response = await fetch(url, { cache });
-    if (!response.ok) return response;
-    const copy = response.clone();
-    // Storage may be full.
-    const written = caches.open(own).then((kept) => kept.put(url, copy)).catch(() => {});
-    writing.set(url, written);
-    event.waitUntil(written.then(() => writing.delete(url)));
-    return response;
-  };
-  if (hashOf(url)) return (await caches.match(url, { ignoreVary: true })) ?? download();
-  return download().catch(async () => (await caches.match(url, { cacheName: own, ignoreVary: true })) ?? Response.error());
+/** The kept copy of an address, preferably from the version that has the page which asks for it. */
+async function kept(address, asker) {
+  const names = await versions();
+  const hasAsker = await Promise.all(names.map((name) => asker && match(asker, name)));
+  for (const name of [...names.filter((_, index) => hasAsker[index]), ...names]) {
+    const response = await match(address, name);
+    if (response) return response;
+  }
+  return undefined;
 }
 
-/** A page from the network; where there is none, what stands for it here. */
-async function page(request) {
-  const instead = await stands(new URL(request.url));
+/** The network's response, or else a kept one if that fails or is late. */
+function preferNetwork(request, instead) {
   if (!instead) return fetch(request);
   const late = new Promise((resolve) => setTimeout(resolve, patience, instead));
   return Promise.race([fetch(request).catch(() => instead), late]);
 }
 
-/** The kept page; for a scenario's own page, that with its link; nothing for any other address. */
-async function stands({ origin, pathname, hash }) {
-  const place = /^(?:s\/([\w-]+)\/(zh\/)?)?(?:index\.html)?$/.exec((origin + pathname).slice(scope.length));
-  const index = place && (await caches.match(scope, { cacheName: own }));
-  if (!index) return undefined;
-  const [, scenario, chinese] = place;
-  return scenario ? Response.redirect(scope + (hash || `#1/${scenario}?lang=${chinese ? "zh" : "en"}`)) : index;
+/** The pages that last came from a cache. Their files do not wait for the network again. */
+const shownOffline = new Set();
+
+async function file({ request, clientId }) {
+  const address = plain(request.url);
+  if (isHashed(address)) return (await match(address)) ?? fetch(request);
+  const asker = plain((await clients.get(clientId))?.url ?? "");
+  const instead = await kept(address, asker);
+  return instead && shownOffline.has(asker) ? instead : preferNetwork(request, instead);
 }
 
-/** Deletes the files of earlier versions, once no page is open that may still want one. */
+async function page(request) {
+  const address = plain(request.url);
+  if (address.startsWith(`${scope}saved/`)) return savedPages(address, 200);
+
+  // The app serves the page that has embedded it or led to it.
+  const asker = address === scope ? plain(request.referrer) : "";
+  const instead = await kept(address, asker);
+  const isFrameOfKeptPage = instead && request.destination === "iframe" && shownOffline.has(asker);
+  const response = isFrameOfKeptPage ? instead : await preferNetwork(request, instead).catch(() => savedPages(address, 503));
+  if (response === instead) shownOffline.add(address);
+  else shownOffline.delete(address);
+  return response;
+}
+
+const pagesIn = async (name) => (await (await caches.open(name)).keys()).map(({ url }) => url).filter(isPage);
+
+/** A page that lists the kept ones. With status 503 it stands for one that is not kept. */
+async function savedPages(address, status) {
+  const say = (english, chinese) => (address.endsWith("/zh/") ? chinese : english);
+  const addresses = [...new Set((await Promise.all((await versions()).map(pagesIn))).flat())].sort();
+  const items = await Promise.all(addresses.map(async (saved) => {
+    // The title is markup already.
+    const title = /<title>([^<]*)/.exec(await (await kept(saved)).text())?.[1].replace(/ · Faultline$/, "");
+    return `<li><a href="${saved}">${title}</a></li>`;
+  }));
+  const heading = say("Saved pages", "已保存的页面");
+  const title = status === 200 ? heading : say("This page is not saved for offline use", "这个页面没有保存，离线时无法打开");
+  const retry = say('The site cannot be reached. <a href="">Try again</a>, or open a saved page:', '现在无法连接到网站。可以<a href="">重试</a>，或打开已保存的页面：');
+  const html = `<!doctype html><html lang="${say("en", "zh-Hans")}"><meta charset="utf-8">
+    <meta name="viewport" content="width=device-width, initial-scale=1"><meta name="color-scheme" content="light dark"><title>${title}</title>
+    <style>body { max-width: 40rem; margin: auto; padding: 16px; font: 1rem/1.5 system-ui, sans-serif; } h1 { font-size: 1.375rem; } ul { padding: 0; list-style: none; } li a { display: block; padding-block: 10px; }</style>
+    <main><h1>${title}</h1>${status === 200 ? "" : `<p>${retry}</p>`}<ul>${items.join("")}</ul></main></html>`;
+  return new Response(html, { status, headers: { "Content-Type": "text/html" } });
+}
+
+/** Deletes the versions that no kept page needs, once no page is open that may still want one of their files. */
 async function forget(coming) {
-  // Until the new page has reported, the index is the previous one, and the new page's files would look obsolete.
-  const cache = await caches.open(own);
-  const earlier = new Set((await cache.keys()).map(({ url }) => url));
   // The new page may take long to come. This resolves when it has.
   await clients.get(coming);
   // By then the page is gone in whose place the new one came.
   await new Promise((resolve) => setTimeout(resolve, 2000));
   const open = await clients.matchAll({ type: "window", includeUncontrolled: true });
-  const html = await (await cache.match(scope))?.text();
-  if (!html || open.some(({ id }) => id !== coming)) return;
-  await remove(cache, (address) => earlier.has(address) && hashOf(address) && !html.includes(hashOf(address)));
-  const names = await caches.keys();
-  await Promise.all(names.filter((name) => name.startsWith(begins) && name !== own).map((name) => caches.delete(name)));
+  if (open.some(({ id, frameType }) => id !== coming && frameType !== "nested")) return;
+
+  const later = new Set();
+  for (const [index, name] of (await versions()).entries()) {
+    const pages = await pagesIn(name);
+    if (index > 0 && pages.every((address) => later.has(address))) await caches.delete(name);
+    pages.forEach((address) => later.add(address));
+  }
 }

@@ -19,6 +19,19 @@ fn a_bad_link_is_an_error() {
 }
 
 #[test]
+fn a_refusal_names_its_cause() {
+    for (link, cause) in [
+        ("1/2pc?until=12d", "at most 1000000s"),
+        ("1/2pc?crash=c@0.5us", "whole number of microseconds"),
+        ("1/talk?scene=2pc-coordinator-dies", "a talk has several runs"),
+        ("1/compare/locks", "not a run"),
+    ] {
+        let error = Link::read(link, Catalogue(faultline::protocols::CATALOGUE)).unwrap_err();
+        assert!(error.to_string().contains(cause), "{link}: {error}");
+    }
+}
+
+#[test]
 fn a_bad_program_is_an_error() {
     let Err(error) = program::compile("class (") else { panic!("the program compiled") };
     let reason = error.message.to_string();

@@ -258,6 +258,14 @@ fn has_open_dialog() -> bool {
     matches!(gloo::utils::document().query_selector("dialog[open]"), Ok(Some(_)))
 }
 
+/// Returns whether it was open.
+fn close_site_menu() -> bool {
+    let Ok(Some(menu)) = gloo::utils::document().query_selector(".site-menu[open]") else { return false };
+    drop(menu.remove_attribute("open"));
+    environment::focus("site-menu");
+    true
+}
+
 /// Global shortcuts, except in text fields: help, undo, redo, and closing a counterexample. All others need focus on
 /// the flow.
 fn key_listener(dispatcher: Dispatcher) -> EventListener {
@@ -269,6 +277,7 @@ fn key_listener(dispatcher: Dispatcher) -> EventListener {
         let with_control = event.ctrl_key() || event.meta_key();
         let action = match (event.key().as_str(), with_control) {
             ("?", false) => Action::Help(true),
+            ("Escape", false) if close_site_menu() => return,
             // A handler that closed something else has prevented the default.
             ("Escape", false) if !event.default_prevented() && !has_open_dialog() => Action::Explore(Command::Return),
             ("z", true) => Action::Undo,

@@ -14,6 +14,7 @@
 //!   resumes there.
 //! - `faultline.course.1.<kind>.<id>`: one JSON record of the course or the flashcards, which
 //!   `static/study/progress.js` defines.
+//! - `faultline.try.<id>`, in session storage: the place in a sandbox's try. A stop's own iframe keeps it too.
 
 use super::views::Breakpoint;
 use faultline_scenario::link::Picture;

@@ -29,7 +29,7 @@ function offerFrame() {
   choice.append(...stages().map((stage) => new Option(stage.querySelector("h2").textContent, stage.id)));
   choice.onchange = () => {
     const src = new URL(choice.value ? `./?stage=${choice.value}` : "./", location);
-    const frame = { title: document.title, width: "100%", height: 720, loading: "lazy", src };
+    const frame = { title: document.title, width: "100%", height: 720, frameBorder: 0, loading: "lazy", src };
     text.value = Object.assign(document.createElement("iframe"), frame).outerHTML;
   };
   choice.onchange();
@@ -65,6 +65,8 @@ for (const stage of stages()) ({ calm: story, guess, cure, table, search, task }
 for (const run of all(document, "fault-line")) onceSeen(run, () => run.step(Number(run.dataset.step)));
 if (!alone) {
   keepPlace();
+  // A search result leads to one follow-up question.
+  document.getElementById(location.hash.slice(1))?.closest("details")?.setAttribute("open", "");
   offerFrame();
   followPath();
 }

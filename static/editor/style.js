@@ -38,7 +38,7 @@ sheet.replaceSync(`
 .line-latest { background: var(--request-tint); --edge: var(--request); }
 .line-failed, .line-error { background: var(--violation-tint); --edge: var(--violation); }
 .cm-gutterElement:is(.line-latest, .line-failed, .line-error, .line-warning, .line-notice) { box-shadow: inset 3px 0 var(--edge); }
-.underline { text-decoration: underline wavy var(--violation); text-decoration-skip-ink: none; text-underline-offset: 1px; }
+.underline { text-decoration-line: underline; text-decoration-style: wavy; text-decoration-color: var(--violation); text-decoration-skip-ink: none; text-underline-offset: 1px; }
 
 .badge {
   float: right; box-sizing: border-box; max-width: calc(100% - 8px); margin: 1px 0 1px 8px; padding: 0 8px;

@@ -1,13 +1,17 @@
 // The interview path's three views. The fragment names one: `path` or `path/<stop>`, `cards` or `cards/<deck>`, or `mistakes`.
-// A stop's ID alone leads to its page.
+// A stop's ID alone leads to its page, and `continue` to the next unread one.
 
-import { isNoted } from "../chapter/memory.js";
+import { isNoted, readWords } from "../chapter/memory.js";
 import { scrollToTopOf } from "../chapter/page.js";
 import { element } from "../editor/reference.js";
 import { backupForm } from "./backup-form.js";
 import { say } from "./controls.js";
 import { find, findAll } from "./page.js";
 import { guessIn, recall, remember, rememberGuess } from "./progress.js";
+import "./save-offline.js";
+
+/** A second tap so soon after the first is part of a double tap. */
+const DOUBLE_TAP_MS = 400;
 
 const stops = findAll(".stop").filter((stop) => stop instanceof HTMLAnchorElement);
 const cards = findAll("[data-card]");
@@ -17,6 +21,10 @@ const decks = find("#deck", HTMLSelectElement);
 /** The cards of this round, and the place of the one that is shown. @type {HTMLElement[]} */
 let round = [];
 let place = 0;
+/** The deck that the round was dealt from. @type {string | undefined} */
+let dealt;
+/** For each grade of this round, what takes it back. @type {(() => void)[]} */
+let undoings = [];
 
 /** @param {HTMLElement} card */
 const idOf = ({ dataset }) => dataset.card ?? dataset.guess ?? "";
@@ -40,8 +48,28 @@ function asMistake(card) {
   return element("details", "", element("summary", "", title), element("div", "", ...back.cloneNode(true).childNodes));
 }
 
+/** @param {HTMLElement} stop */
+const isRead = ({ id }) => isNoted(`stop/${id}`) || isNoted(`read/${id}`);
+
+/** The first unread stop after the one that was opened last, or else the first of all. */
+function nextUnread() {
+  const last = readWords().findLast((word) => word.startsWith("stop/"));
+  const later = stops.slice(stops.findIndex(({ id }) => `stop/${id}` === last) + 1);
+  return [...later, ...stops].find((stop) => !isRead(stop));
+}
+
+function showNextStop() {
+  const link = find("#next-stop", HTMLAnchorElement);
+  const next = nextUnread();
+  link.hidden = !next;
+  if (!next) return;
+  const name = `${stops.indexOf(next) + 1} ${next.querySelector("b")?.textContent}`;
+  link.href = next.href;
+  link.textContent = stops.some(isRead) ? say(`Continue: ${name}`, `继续：${name}`) : say("Start with the first question", "从第一题开始");
+}
+
 function showProgress() {
-  const isRead = (/** @type {HTMLElement} */ { id }) => isNoted(`stop/${id}`) || isNoted(`read/${id}`);
+  showNextStop();
   for (const stop of stops) stop.classList.toggle("read", isRead(stop));
   const read = stops.filter(isRead).length;
   find("progress", HTMLProgressElement).value = read;
@@ -76,6 +104,7 @@ function showCard(side) {
   summary.textContent =
     round.length > 0 ? say(`You knew ${known} of ${round.length}.`, `${round.length} 道题，答对了 ${known} 道。`) : say("You have no mistakes to practise.", "没有需要重练的错题。");
   find("#review").hidden = known === round.length;
+  find("#undo").hidden = undoings.length === 0;
   const focused = card?.querySelector(side === "question" ? "h2" : ".back") ?? summary;
   if (focused instanceof HTMLElement && document.activeElement !== decks) focused.focus({ preventScroll: true });
 }
@@ -98,6 +127,12 @@ function deal(deck) {
   const from = stops.find(({ id }) => id === deck) ?? stops.find(({ dataset }) => dataset.chapter === deck);
   decks.value = from?.id ?? deck;
   if (decks.selectedIndex < 0) decks.value = "";
+  find("#to-cards", HTMLAnchorElement).hash = decks.value ? `cards/${decks.value}` : "cards";
+  // A look at another tab does not end a round. The mistakes may have changed meanwhile.
+  if (dealt === decks.value && dealt !== "mistakes" && place < round.length) return showCard(find("#cards").dataset.side === "answer" ? "answer" : "question");
+
+  dealt = decks.value;
+  undoings = [];
   // In the whole deck, a reader who comes back goes on with the cards that they have not seen.
   const rank = (/** @type {HTMLElement} */ card) => [undefined, false, true].indexOf(isKnown(card));
   round = decks.value === "mistakes" ? missedCards() : from ? cardsOf(from) : cards.toSorted((one, other) => rank(one) - rank(other));
@@ -110,22 +145,49 @@ function deal(deck) {
 /** @param {boolean} known */
 function answer(known) {
   const card = round[place];
-  if (!card.dataset.guess) remember("cards", idOf(card), { known });
-  else if (known) rememberGuess(idOf(card), Number(card.dataset.right));
+  const id = idOf(card);
+  if (card.dataset.guess) {
+    const before = guessIn(id);
+    undoings.push(() => rememberGuess(id, before));
+    if (known) rememberGuess(id, Number(card.dataset.right));
+  } else {
+    const before = recall("cards", id);
+    undoings.push(() => remember("cards", id, before));
+    remember("cards", id, { known });
+  }
   place += 1;
   showProgress();
   showCard("question");
   if (find(".tabs").getBoundingClientRect().top < 0) scrollToTopOf(find(".tabs"));
 }
 
+function undo() {
+  undoings.pop()?.();
+  place -= 1;
+  showProgress();
+  showCard("answer");
+}
+
+/**
+ * Other buttons take the place of one that is pressed, so for a moment the cards take no tap.
+ * @param {string} selector
+ * @param {() => void} act
+ */
+function onPress(selector, act) {
+  find(selector).onclick = () => {
+    find("#cards").animate({ pointerEvents: ["none", "none"] }, DOUBLE_TAP_MS);
+    act();
+  };
+}
+
 function route() {
   const [name, deck = ""] = location.hash.slice(1).split("/");
-  const named = stops.find(({ id }) => id === name);
+  const named = name === "continue" ? nextUnread() : stops.find(({ id }) => id === name);
   if (named) return location.replace(named.href);
 
   const view = name === "cards" || name === "mistakes" ? name : "path";
   for (const tab of findAll(".tabs a")) {
-    const target = tab.getAttribute("href") ?? "";
+    const [target] = (tab.getAttribute("href") ?? "").split("/");
     tab.ariaCurrent = target === `#${view}` ? "page" : null;
     find(target).hidden = !tab.ariaCurrent;
   }
@@ -141,9 +203,10 @@ function route() {
 }
 
 find("#backup").append(backupForm(showProgress));
-find("#reveal").onclick = () => showCard("answer");
-find("#missed").onclick = () => answer(false);
-find("#knew").onclick = () => answer(true);
+onPress("#reveal", () => showCard("answer"));
+onPress("#missed", () => answer(false));
+onPress("#knew", () => answer(true));
+onPress("#undo", undo);
 decks.onchange = () => (location.hash = `cards/${decks.value}`);
 addEventListener("hashchange", route);
 // The page may come back from the browser's history after a guess in a chapter.

@@ -69,7 +69,7 @@ pub fn finish(staging: &Path, edition: Edition) -> Outcome {
         Edition::Test => vec!["--sample-cards"],
         Edition::Public { base } => base.map_or_else(Vec::new, |base| vec!["--base", base]),
     };
-    let is_script = |name: &str| name.starts_with("boot-") || ["fault-line.js", "sw.js"].contains(&name);
+    let is_script = |name: &str| name.starts_with("boot-") || ["fault-line.js", "offline.js", "sw.js"].contains(&name);
     minify::minify(staging, |name| name.ends_with(".css") || is_script(name))?;
 
     say("Writing the chapters, the scenarios' pages and preview cards, and the single-file page");

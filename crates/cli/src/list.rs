@@ -21,7 +21,7 @@ pub(super) fn command() -> Command {
         .after_help(help::notes(
             "A search covers questions, answers, chapters and settings, including the products' own setting names. It prints the\n\
              best chapters, then the scenarios that match every word, best first, and where each one matched. If there are none,\n\
-             it prints the closest ones and exits with 1. A query in Chinese is answered in Chinese. With `--json`, it prints only\n\
+             it prints the closest ones. A query in Chinese is answered in Chinese. With `--json`, it prints only\n\
              the scenarios, each with `match` (`exact`, `scattered`, `corrected` or `related`) and `reasons`.",
             &[("List every scenario", "list"), ("Find scenarios about an expired Redis lock", "list redis 锁过期")],
         ))
@@ -83,8 +83,12 @@ pub(super) fn find(
     }
     for found in results.questions(language) {
         let page = found.stop.map(|id| format!("interview/{id}/"));
-        let page = page.unwrap_or_else(|| format!("learn/{}/", found.subject.chapter().unwrap_or_default()));
+        let page =
+            page.unwrap_or_else(|| format!("learn/{}/#{}", found.subject.chapter().unwrap_or_default(), found.anchor));
         writeln!(out, "{} {page}\n    {}", found.question.text, found.answer.text)?;
+    }
+    for id in results.comparisons().iter().filter_map(|subject| subject.comparison) {
+        writeln!(out, "{}{colon}faultline compare {id}", say(&Text::new("Measured side by side", "实测对比")))?;
     }
 
     let chapters = results.closest_chapters(language);

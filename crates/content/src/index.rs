@@ -113,12 +113,12 @@ pub fn paragraphs(tree: &Tree) -> Result<String> {
             paragraph(id, Some(guess.get("run")?), &[node.get("question")?, node.get("begins")?], "Prose")?,
             paragraph(id, Some(fix.get("run")?), &[fix.get("words")?], "Prose")?,
         ];
-        for it in node.items_of("follow-up")? {
+        for (it, number) in node.items_of("follow-up")?.into_iter().zip(1..) {
             paragraphs.push(paragraph(
                 id,
                 Some(it.get("scenario")?),
                 &[it.get("question")?, it.get("better")?],
-                "FollowUp",
+                &format!("FollowUp({number})"),
             )?);
         }
         Ok(paragraphs.join(",\n"))
@@ -127,7 +127,14 @@ pub fn paragraphs(tree: &Tree) -> Result<String> {
     let mut all = vec![chapters];
     for stop in interview::stops(tree)? {
         let id = stop.get("id")?.str()?;
-        let kind = format!("Stop({id:?})");
+        let mut alternatives = Vec::new();
+        for table in stop.items_of("table")? {
+            for row in table.items_of("row")? {
+                let name = row.get("name")?;
+                alternatives.push([name.get("en")?.str()?, name.get("zh")?.str()?]);
+            }
+        }
+        let kind = format!("Stop {{ id: {id:?}, alternatives: &{alternatives:?} }}");
         let chapter = stop.get("chapter").or_else(|_| stop.get("id"))?.str()?;
         let texts = match tree.chapters().find(|(own, _)| *own == id) {
             Some((_, chapter)) => [chapter.get("question")?, stop.get("short")?],

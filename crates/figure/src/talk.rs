@@ -19,6 +19,9 @@ pub const NAME: &str = "talk";
 /// The maximum number of scenes in a talk.
 pub const SCENES_MAX: usize = 40;
 
+/// The key of the scene at which a link opens, from 1.
+pub const SLIDE: &str = "slide";
+
 /// Replaces `?` and `&` in a scene.
 const SEPARATOR: char = ';';
 
@@ -121,11 +124,12 @@ impl Talk {
                     return Err(part.bad(say!("more than {SCENES_MAX} scenes", "场景超过 {SCENES_MAX} 个"), fix));
                 }
                 "scene" => talk.scenes.push(Scene::read(pair.value.text(), catalogue)),
+                SLIDE => drop(pair.value.number(1, SCENES_MAX as u64)?),
                 _ if pair.language().is_some() || pair.theme().is_some() => {}
                 _ => {
                     let fix = Text::new(
-                        "A talk accepts only scene=, lang= and theme=",
-                        "讲解链接只支持 scene=、lang= 和 theme=",
+                        "A talk accepts only scene=, slide=, lang= and theme=",
+                        "讲解链接只支持 scene=、slide=、lang= 和 theme=",
                     );
                     return Err(part.bad(Text::new("invalid option", "选项无效"), fix));
                 }

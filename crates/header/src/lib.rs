@@ -132,8 +132,19 @@ impl Header<'_> {
         match target {
             Target::Page(folder) if self.language == Language::English => format!("{root}{folder}/"),
             Target::Page(folder) => format!("{root}{folder}/zh/"),
-            Target::App(path) => format!("{root}#{path}"),
-            Target::Section(id) => format!("{root}?{id}"),
+            Target::App(path) => format!("{root}{}#{path}", self.query("")),
+            Target::Section(id) => format!("{root}{}", self.query(id)),
+        }
+    }
+
+    /// `static/boot.js` reads it. A reader of an English page may only have followed a link, and so keeps their own language.
+    fn query(&self, section: &str) -> String {
+        let is_kept = self.language == Language::SimplifiedChinese && !self.folder.is_empty();
+        match (section, is_kept) {
+            ("", false) => String::new(),
+            ("", true) => "?zh".to_owned(),
+            (_, false) => format!("?{section}"),
+            (_, true) => format!("?{section}&zh"),
         }
     }
 
@@ -149,7 +160,7 @@ impl Header<'_> {
         let theme = say(&Text::new("Switch the theme", "切换主题"));
         html! {
             header.bar {
-                a.mark href=(self.root) { "Faultline" }
+                a.mark href={ (self.root) (self.query("")) } { "Faultline" }
                 nav.sections aria-label=(say(&Text::new("Site", "站点"))) {
                     @for (entry, below) in &MENU {
                         div {
@@ -159,7 +170,7 @@ impl Header<'_> {
                     }
                 }
                 a.quiet.write.to-playground href=(self.href(PLAYGROUND.target)) { (glyph(icon::CODE)) span { (say(&PLAYGROUND.name)) } }
-                a.quiet href={ (self.root) "?search" } aria-label=(say(&SEARCH)) { (glyph(icon::SEARCH)) }
+                a.quiet href=(self.href(Target::Section("search"))) aria-label=(say(&SEARCH)) { (glyph(icon::SEARCH)) }
                 @if let Some(href) = self.translation {
                     a.quiet href=(href) hreflang=(other_tag) lang=(other_tag) { (say(&OTHER_LANGUAGE)) }
                 }
@@ -174,6 +185,20 @@ fn glyph(path: &str) -> Markup {
     html! {
         svg width="1rem" height="1rem" viewBox="0 0 16 16" fill="none" stroke="currentColor" stroke-width="1.5" aria-hidden="true" {
             path d=(path) {}
+        }
+    }
+}
+
+/// The elements that keep a static page for offline use, given the site's built `index.html`. `root` leads to that. A development
+/// site, whose app has no chunks, keeps nothing.
+pub fn offline(index: &str, root: &str) -> Markup {
+    let content = |name: &str| Some(index.split_once(&format!("name=\"{name}\" content=\""))?.1.split_once('"')?.0);
+    let module =
+        content("faultline-module").filter(|_| content("faultline-parts").is_some_and(|parts| !parts.is_empty()));
+    html! {
+        @if let Some(module) = module {
+            meta name="faultline-module" content=(module);
+            script src={ (root) "offline.js" } type="module" {}
         }
     }
 }

@@ -133,17 +133,9 @@ impl<'a> InputSlice<'a> {
         }
     }
 
-    /// Parses an instant or a duration with its unit.
-    pub fn time<T: std::str::FromStr>(self) -> Read<T> {
-        self.text.parse().map_err(|_| {
-            self.bad(
-                Text::new("invalid time", "时间格式无效"),
-                Text::new(
-                    "Use a number with a unit, such as 250us, 12ms or 1.5s",
-                    "请带上单位，例如 250us、12ms、1.5s",
-                ),
-            )
-        })
+    /// Parses an instant or a duration with its unit. Its error says how to fix it.
+    pub fn time<T: std::str::FromStr<Err: Into<Text>>>(self) -> Read<T> {
+        self.text.parse().map_err(|why: T::Err| self.bad(Text::new("invalid time", "时间无效"), why.into()))
     }
 }
 

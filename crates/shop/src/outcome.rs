@@ -55,9 +55,14 @@ impl Usage {
         self.offered.iter().sum()
     }
 
-    /// Utilisation: the offered load as a percentage of the capacity.
+    /// Utilisation: the offered load as a percentage of the capacity. Nothing is rounded to 100, which means saturated.
     pub fn percent(&self) -> u64 {
-        (100 * self.offered_total() + self.capacity / 2) / self.capacity
+        let rounded = (100 * self.offered_total() + self.capacity / 2) / self.capacity;
+        match self.offered_total().cmp(&self.capacity) {
+            Ordering::Greater => rounded.max(101),
+            Ordering::Equal => rounded,
+            Ordering::Less => rounded.min(99),
+        }
     }
 
     pub fn saturation(&self) -> Saturation {

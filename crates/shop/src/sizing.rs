@@ -75,12 +75,21 @@ fn scale_up(current: &Design, bottleneck: &Usage) -> Option<Remedy> {
     let unit = tier.unit();
     let from = grouped(field.get(current.assumptions).into());
     let to = grouped(needed);
+    let count = Layout(current).count_field(tier);
+    let why = if count.is_some_and(|count| current.with_value(count, count.most) != *current) {
+        say!(
+            "Even the most machines that this model allows are not enough for the {name}.",
+            "即使机器数加到本模型的上限，{name:#}的容量也不够。"
+        )
+    } else {
+        say!("In this model, the {name} cannot be scaled out any further.", "本模型中{name:#}已无法水平扩容。")
+    };
     Some(Remedy {
         design: current.with_value(field, capacity),
         name: Text::new("Scale up to faster machines", "垂直扩容，换更快的机器"),
         changes: say!(
-            "In this model, the {name} cannot be scaled out any further. Each {machine} must handle {to} {unit} instead of {from}.",
-            "本模型中{name:#}已无法水平扩容。每台{machine:#}的容量要从 {from} 提高到 {to} {unit:#}。"
+            "{why} Each {machine} must handle {to} {unit} instead of {from}.",
+            "{why:#}每台{machine:#}的容量要从 {from} 提高到 {to} {unit:#}。"
         ),
     })
 }

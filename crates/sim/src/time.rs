@@ -1,5 +1,6 @@
 //! Virtual time in integer microseconds, independent of the host's clock.
 
+use faultline_text::Text;
 use serde::{Deserialize, Serialize};
 use std::fmt;
 use std::ops::{Add, AddAssign, Sub};
@@ -158,14 +159,33 @@ impl fmt::Display for Instant {
     }
 }
 
-/// The error for a string that is not a valid time.
+/// Why a string is not a valid time.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct NoTime;
+pub enum NoTime {
+    Malformed,
+    TooLong,
+    TooFine,
+}
+
+/// How to fix it.
+impl From<NoTime> for Text {
+    fn from(why: NoTime) -> Text {
+        match why {
+            NoTime::Malformed => {
+                Text::new("Use a number with a unit, such as 250us, 12ms or 1.5s", "请带上单位，例如 250us、12ms、1.5s")
+            }
+            NoTime::TooLong => Text::new(
+                "Use at most 1000000s, about 11.5 days: no run lasts longer",
+                "最大为 1000000s（约 11.5 天），一次运行不能超过这个时长",
+            ),
+            NoTime::TooFine => Text::new("Use a whole number of microseconds", "请使用整数微秒"),
+        }
+    }
+}
 
 impl fmt::Display for NoTime {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let longest = Span(TIME_MAX_MICROS);
-        write!(formatter, "expected a time such as 250us, 12ms or 1.5s, in whole microseconds up to {longest}")
+        Text::from(self.clone()).fmt(formatter)
     }
 }
 
@@ -176,23 +196,30 @@ impl FromStr for Span {
 
     /// Reads `12ms`, `1.5s`, `250us`, `2min`, `1h`, `10d`; exact to the microsecond, at most [`TIME_MAX_MICROS`].
     fn from_str(text: &str) -> Result<Span, NoTime> {
-        let number_end = text.find(|c: char| !c.is_ascii_digit() && c != '.').ok_or(NoTime)?;
+        let number_end = text.find(|c: char| !c.is_ascii_digit() && c != '.').ok_or(NoTime::Malformed)?;
         let (number, unit) = text.split_at(number_end);
-        let size = UNITS.iter().find(|(name, _)| *name == unit).ok_or(NoTime)?.1;
+        let size = UNITS.iter().find(|(name, _)| *name == unit).ok_or(NoTime::Malformed)?.1;
         let (whole, fraction) = number.split_once('.').unwrap_or((number, "0"));
-        if whole.is_empty() || whole.len() > 13 || fraction.is_empty() || fraction.len() > 9 {
-            return Err(NoTime);
+        if whole.is_empty() || fraction.is_empty() || fraction.contains('.') {
+            return Err(NoTime::Malformed);
+        }
+        if whole.len() > 13 {
+            return Err(NoTime::TooLong);
+        }
+        if fraction.len() > 9 {
+            return Err(NoTime::TooFine);
         }
 
-        let whole: u64 = whole.parse().map_err(|_| NoTime)?;
+        let whole: u64 = whole.parse().map_err(|_| NoTime::Malformed)?;
         let scale = 10u64.pow(fraction.len() as u32);
-        let scaled = fraction.parse::<u64>().map_err(|_| NoTime)?.checked_mul(size).ok_or(NoTime)?;
+        let scaled =
+            fraction.parse::<u64>().map_err(|_| NoTime::Malformed)?.checked_mul(size).ok_or(NoTime::TooFine)?;
         if !scaled.is_multiple_of(scale) {
-            return Err(NoTime);
+            return Err(NoTime::TooFine);
         }
 
-        let micros = whole.checked_mul(size).and_then(|m| m.checked_add(scaled / scale)).ok_or(NoTime)?;
-        if micros > TIME_MAX_MICROS { Err(NoTime) } else { Ok(Span(micros)) }
+        let micros = whole.checked_mul(size).and_then(|m| m.checked_add(scaled / scale));
+        micros.filter(|micros| *micros <= TIME_MAX_MICROS).map(Span).ok_or(NoTime::TooLong)
     }
 }
 
@@ -236,7 +263,8 @@ mod tests {
     fn days_are_read_and_written_as_hours() {
         assert_eq!("10d".parse(), Ok(Span::days(10)));
         assert_eq!("1.5d".parse::<Span>().map(|span| span.to_string()), Ok("36h".to_owned()));
-        assert_eq!("12d".parse::<Span>(), Err(NoTime));
+        assert_eq!("12d".parse::<Span>(), Err(NoTime::TooLong));
+        assert!(NoTime::TooLong.to_string().contains(&format!("{}s", TIME_MAX_MICROS / 1_000_000)));
     }
 
     #[test]
@@ -268,7 +296,7 @@ mod tests {
     #[test]
     fn invalid_times_are_rejected() {
         for text in ["", "12", "ms", "1.ms", ".5s", "1.23us", "99999999999999s", "300h", "-1ms", "1e3ms", "1 ms"] {
-            assert_eq!(text.parse::<Span>(), Err(NoTime), "{text}");
+            assert!(text.parse::<Span>().is_err(), "{text}");
         }
     }
 

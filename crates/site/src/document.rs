@@ -70,7 +70,7 @@ impl Document<'_> {
                     link rel="canonical" href={ (english) (edition.under) };
                     (alternates(&english))
                 }
-                (self.shell.icon_and_worker(&up)?)
+                (self.shell.shared_head(&up)?)
                 link rel="stylesheet" href={ (up) (FIRST_SHEET) };
                 link rel="stylesheet" href={ (up) "chapter/chapter.css" };
                 script src={ (up) "chapter/first.js" } {}

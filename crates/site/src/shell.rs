@@ -12,6 +12,9 @@ use std::path::{Path, PathBuf};
 const SHEETS: [&str; 10] =
     ["faultline-", "picture-", "run-", "views-", "charts-", "comparison-", "catalogue-", "live-", "front-", "topics-"];
 
+/// What the study pages load from outside their own folders.
+const SCRIPTS: [&str; 4] = ["editor/persistence.js", "editor/reference.js", "fault-line.js", "offline.js"];
+
 /// The comments around the front page's first frame, by which a later call finds and replaces it.
 const FIRST_FRAME: (&str, &str) = ("    <!-- The first frame. -->\n", "    <!-- The page. -->\n");
 /// Likewise around its link preview.
@@ -112,11 +115,36 @@ impl Shell {
         replaced(&page, &[("<title>Faultline</title>", &head.0), (BODY, &format!("{BODY}{}\n", frame.0))])
     }
 
-    /// The elements that name the icon and the worker, for the head of a document. `up` leads to the site's root.
-    pub(crate) fn icon_and_worker(&self, up: &str) -> Result<Markup, Failure> {
+    /// The elements that name the icon and the worker, and keep a document for offline use. `up` leads to the site's root.
+    pub(crate) fn shared_head(&self, up: &str) -> Result<Markup, Failure> {
         let icon = between(&self.page, "<link rel=\"icon\"", "/>")?.replace("./", up);
         let worker = between(&self.page, "<meta name=\"faultline-worker\"", ">")?;
-        Ok(html! { (PreEscaped(icon)) (PreEscaped(worker)) })
+        Ok(html! { (PreEscaped(icon)) (PreEscaped(worker)) (faultline_header::offline(&self.page, up)) })
+    }
+
+    /// The files of the app and of the study pages, each with its size. They are all but the worker and the editor.
+    pub(crate) fn app_files(&self) -> Result<Vec<(String, u64)>, Failure> {
+        let is_app = |name: &str| {
+            ["page-", "boot-", "icon-"].iter().any(|start| name.starts_with(start)) || name.ends_with(".css")
+        };
+        let mut paths = Vec::from(SCRIPTS.map(str::to_owned));
+        for folder in ["", "chapter/", "study/"] {
+            for file in fs::read_dir(self.folder.join(folder)).into_iter().flatten() {
+                let name = file?.file_name().to_string_lossy().into_owned();
+                if !folder.is_empty() || is_app(&name) {
+                    paths.push(format!("{folder}{name}"));
+                }
+            }
+        }
+        paths.sort();
+
+        let mut files = Vec::new();
+        for path in paths {
+            if let Ok(file) = fs::metadata(self.folder.join(&path)) {
+                files.push((path, file.len()));
+            }
+        }
+        Ok(files)
     }
 }
 

@@ -47,7 +47,7 @@ pub(super) fn unapplied(editing: &Editing, all: &[Unapplied]) -> Option<Html> {
             if unapplied.reason == Reason::OtherRun { FigureEdit::Discard(edit) } else { FigureEdit::Unset(edit) };
         items.push(html! {
             <li>
-                <span>{ app.text(&unapplied.sentence()) }</span>
+                <span>{ app.text(&unapplied.sentence_in(&app.state.player.run)) }</span>
                 if let Some(edit) = confirmation { { editing.button("keep", &Text::new("Still true", "仍然成立"), vec![FigureEdit::Set(edit)]) } }
                 { editing.button("remove", &Text::new("Remove", "删除"), vec![removal]) }
             </li>

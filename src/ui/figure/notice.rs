@@ -62,7 +62,7 @@ fn unapplied(app: &AppContext, all: &[Unapplied]) -> Option<Html> {
     Some(html! {
         <details id="unapplied-edits" open={needs_review && !app.state.frame.embedded}>
             <summary>{ app.text(&summary) }</summary>
-            <ul>{ for all.iter().map(|unapplied| html! { <li>{ app.text(&unapplied.sentence()) }</li> }) }</ul>
+            <ul>{ for all.iter().map(|unapplied| html! { <li>{ app.text(&unapplied.sentence_in(&app.state.player.run)) }</li> }) }</ul>
         </details>
     })
 }

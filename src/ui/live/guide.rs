@@ -3,6 +3,7 @@
 use super::commentary::headline;
 use super::{Message, Parts, composed};
 use crate::ui::context::AppContext;
+use crate::ui::page::visited::Visited;
 use crate::ui::{embedding, environment};
 use faultline_figure::live::{Grade, Outcome, Stop};
 use faultline_figure::load::traffic;
@@ -45,7 +46,7 @@ pub(super) fn view(parts: &Parts, index: usize) -> Html {
                 { outcome.filter(|_| !is_pair).map(|outcome| outcome_line(parts, outcome)) }
                 <p>{ sentence(parts).map(|text| app.text(&text)) }</p>
             </div>
-            <div class="live-next">
+            <div class="live-next" onclick={parts.on_click(Some(Message::GuidePressed))}>
                 { main }
                 if leads_on && (!parts.is_composed || composed::has_tools(parts)) {
                     <button class="quiet" id="leave-try" onclick={parts.on_click(Some(Message::LeaveTry))}>
@@ -91,6 +92,7 @@ fn main_button(parts: &Parts, index: usize, stop: Option<&Stop>) -> (Html, bool)
     let app = parts.app;
     let (name, message) = match (stop, parts.tries().get(index + 1)) {
         (Some(Stop { choice: Some(choice), .. }), _) => (choice.name.clone(), Some(Message::Proceed)),
+        (None, _) if parts.playback.is_paused_in_try(&app.state.player) => (words::RESUME, Some(Message::PlayOrPause)),
         (None, _) if !parts.playback.plays_by_itself() => (words::PLAYING, None),
         (_, Some(next)) => (words::next_try(&next.name), Some(Message::StartTry(index + 1))),
         (_, None) if parts.is_composed => (words::START_OVER, Some(Message::StartTry(0))),
@@ -129,8 +131,8 @@ fn first_stop(app: &AppContext) -> Option<(String, Text)> {
         return None;
     }
 
-    let id = PARTS.first()?.stops.first()?;
-    Some((environment::page_of(&folder_of(id), app.language())?, words::next_try(&CALL_TO_ACTION)))
+    let first = || environment::page_of(&folder_of(PARTS.first()?.stops.first()?), app.language());
+    Some((Visited::stored().next_stop(app.language()).or_else(first)?, words::next_try(&CALL_TO_ACTION)))
 }
 
 fn next_topic(app: &AppContext) -> Option<(String, Text)> {

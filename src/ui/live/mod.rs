@@ -12,6 +12,7 @@
 //!
 //! A button is enabled if its operation has an effect on a copy of the simulator.
 
+mod bookmark;
 mod canvas;
 mod commentary;
 mod composed;
@@ -40,7 +41,7 @@ use gloo::render::{AnimationFrame, request_animation_frame};
 use menu::Menu;
 use std::cell::Cell;
 use transport::Transport;
-use visibility::VisibilityListener;
+use visibility::{Visibility, VisibilityListener};
 use web_sys::Element;
 use yew::html::Scope;
 use yew::prelude::*;
@@ -108,7 +109,9 @@ pub struct Live {
     press: Option<Press>,
     /// Whether the last press drew a line. The click that follows it selects nothing.
     has_drawn: bool,
-    is_visible: bool,
+    visibility: Visibility,
+    /// How often a try's buttons have been pressed.
+    guide_presses: u32,
     /// Whether the list of recent events is open.
     shows_events: bool,
     /// Whether the last render had a try's sentence and buttons.
@@ -135,7 +138,7 @@ enum Mode {
 pub enum Message {
     Frame(f64),
     Resized,
-    Visible(bool),
+    Visible(Visibility),
     Scrub(f64),
     Gesture(Gesture),
     /// Opens the menu of the tool with this index.
@@ -149,6 +152,8 @@ pub enum Message {
     /// Does what the current try asks for.
     Proceed,
     LeaveTry,
+    /// Follows the message of any button below a try's sentence.
+    GuidePressed,
     ToggleEvents,
     Dismiss,
     Dispatch(Action),
@@ -210,6 +215,8 @@ impl Component for Live {
             && state.picture == Some(Picture::Live)
         {
             playback.return_to(guide);
+        } else if *look == Look::Page {
+            bookmark::reopen(&context.props().app, &mut playback);
         }
 
         playback.move_beside();
@@ -222,7 +229,8 @@ impl Component for Live {
             mode: Mode::Watching,
             press: None,
             has_drawn: false,
-            is_visible: true,
+            visibility: Visibility::Whole,
+            guide_presses: 0,
             shows_events: false,
             is_guided: false,
             is_pair: false,
@@ -251,6 +259,11 @@ impl Component for Live {
 
     fn update(&mut self, context: &Context<Live>, message: Message) -> bool {
         let app = &context.props().app;
+        let starts_playing = matches!(message, Message::StartTry(_) | Message::GuidePressed | Message::PlayOrPause);
+        if let Some(root) = self.root.cast::<Element>().filter(|_| starts_playing && self.is_cut_off()) {
+            root.scroll_into_view_with_bool(false);
+        }
+
         match message {
             Message::Frame(now_ms) => {
                 let was_waiting = self.playback.waiting_at().is_some();
@@ -258,7 +271,9 @@ impl Component for Live {
                 return self.playback.move_beside() || self.playback.waiting_at().is_some() != was_waiting;
             }
             Message::Resized => self.measure(context),
-            Message::Visible(is_visible) => self.is_visible = is_visible,
+            Message::Visible(visibility) if visibility == self.visibility => return false,
+            Message::Visible(visibility) => self.visibility = visibility,
+            Message::GuidePressed => self.guide_presses += 1,
             Message::Scrub(position_ms) => {
                 if let Some(action) = self.playback.seek(position_ms) {
                     app.dispatcher.emit(action);
@@ -311,6 +326,8 @@ impl Component for Live {
         let on_key = link.batch_callback(move |event| Gesture::of_key(&event, can_dismiss).map(Message::Gesture));
         let is_bare = app.state.frame.only.is_some();
 
+        // For a moment it covers the buttons, so that the second tap of a double tap does not press what has come there.
+        let shield = html! { if self.guide_presses > 0 { <div key={self.guide_presses} class="live-shield"></div> } };
         let picture = html! {
             <div id={FLOW_ID} class="live-picture" tabindex="0" role="group" aria-label={app.text(&words::PICTURE)}
                 data-event={app.state.player.cursor.to_string()}
@@ -324,6 +341,7 @@ impl Component for Live {
             return html! {
                 <div ref={&self.root} id={COMPOSED_ID} class="live-view composed" onkeydown={on_key}>
                     { composed::view(&parts, [picture, self.second_canvas.view(None)], &self.transport) }
+                    { shield }
                     if let Mode::Choosing(menu) = &self.mode { { menu.view(&parts) } }
                 </div>
             };
@@ -341,6 +359,7 @@ impl Component for Live {
                     if is_editable(app) { { toolbar::view(&parts) } }
                 }
                 if !is_bare { { self.transport.view(&parts) } }
+                { shield }
                 if let Mode::Choosing(menu) = &self.mode { { menu.view(&parts) } }
             </div>
         }
@@ -369,6 +388,9 @@ impl Component for Live {
         }
         self.follow(context);
         self.draw(context);
+        if context.props().look == Look::Page {
+            bookmark::keep(&context.props().app, &self.playback);
+        }
         if let Some((node, by)) = self.press.as_ref().and_then(Press::dragged) {
             self.canvas.drag(node, by);
         }
@@ -387,8 +409,15 @@ impl Live {
         let LiveProps { app, look } = context.props();
         let player = &app.state.player;
         let is_covered = app.state.shares && *look == Look::Page;
-        let is_watched = self.is_visible && self.press.is_none() && matches!(self.mode, Mode::Watching) && !is_covered;
+        let is_visible =
+            self.visibility != Visibility::Hidden && !(self.is_cut_off() && self.playback.current_try().is_some());
+        let is_watched = is_visible && self.press.is_none() && matches!(self.mode, Mode::Watching) && !is_covered;
         player.playing && !player.behind && is_watched && !self.playback.is_idle(player)
+    }
+
+    /// A try then waits, because its picture means little without its sentence.
+    fn is_cut_off(&self) -> bool {
+        self.visibility == Visibility::Partial
     }
 
     /// A composed picture is as tall as it needs. Any other fills its room.

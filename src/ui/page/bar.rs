@@ -84,7 +84,7 @@ fn folded_menu(app: &AppContext) -> Html {
     let name = |text: &Text| html! { <span>{ app.text(text) }</span> };
     html! {
         <details class="site-menu">
-            <summary class="quiet">{ app.text(&MENU_NAME) }</summary>
+            <summary class="quiet" id="site-menu">{ app.text(&MENU_NAME) }</summary>
             <div>
                 { menu(app) }
                 { search(app, name(&words::SEARCH_SCENARIOS)) }

@@ -2,7 +2,7 @@
 //! the same layout as static HTML.
 //!
 //! The demo is the first try of the sandbox `FRONT_SANDBOX` (`crates/state/src/address/mod.rs`), whose last try leads
-//! to the first stop of the interview path. The ways in come with a link that resumes the last chapter.
+//! to the first stop of the interview path. The ways in come with links to the next unread stop and the last chapter.
 //! `faultline-header` has them, the menu and the tools, and `crates/index/src/front.rs` has the other texts.
 //!
 //! A phone lists only the groups of topics until one is opened. Only listed scenarios are simulated, in slices, for
@@ -24,6 +24,8 @@ use faultline_index::front as texts;
 use faultline_text::say;
 use faultline_text::{Language, Text};
 use yew::prelude::*;
+
+const NEXT_STOP: Text = Text::new("Continue at your next unread question", "接着学下一道没读过的题");
 
 pub fn front(app: &AppContext) -> Html {
     html! {
@@ -71,6 +73,7 @@ fn ways(app: &AppContext) -> Html {
     html! {
         <div class="ways">
             <ul>{ for WAYS.iter().filter_map(|way| described_link(app, way)) }</ul>
+            if let Some(href) = Visited::stored().next_stop(app.language()) { <a id="next-stop" {href}>{ app.text(&NEXT_STOP) }</a> }
             if let Some((href, label)) = reading_position(app.language()) { <a id="go-on" {href}>{ app.text(&label) }</a> }
         </div>
     }

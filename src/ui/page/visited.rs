@@ -1,8 +1,10 @@
 //! The pages visited in this browser, kept in local storage so that the user can resume reading.
 
 use crate::ui::environment;
+use faultline_index::front::INTERVIEW_FOLDER;
 use faultline_index::subjects::{SHOP, Subject, numbered, subject_of};
 use faultline_state::{Route, State};
+use faultline_text::Language;
 
 /// The storage key. The value is a space-separated list of link paths without their version, most recent last. Chapters
 /// add `learn/<id>` when opened and `read/<id>` when finished (`static/chapter/memory.js`).
@@ -28,6 +30,12 @@ impl Visited {
             Some(id) => numbered().find(|(_, subject)| subject.chapter().as_deref() == Some(id)),
             None => subject_of(self.last()?),
         }
+    }
+
+    /// The URL that leads to the next unread stop of the interview path, once the user has read one.
+    pub fn next_stop(&self, language: Language) -> Option<String> {
+        self.all().find(|visited| visited.starts_with("stop/"))?;
+        Some(environment::page_of(INTERVIEW_FOLDER, language)? + "#continue")
     }
 
     /// Whether the user has read a subject's chapter or opened its main scenario.

@@ -94,7 +94,7 @@ pub fn plain_frame(address: &str, title: &str, height_px: u32) -> String {
     let address = escaped_attribute(address);
     let title = escaped_attribute(title);
     format!(
-        "<iframe title=\"{title}\" loading=\"lazy\" width=\"100%\" height=\"{height_px}\" src=\"{address}\"></iframe>\n"
+        "<iframe title=\"{title}\" loading=\"lazy\" width=\"100%\" height=\"{height_px}\" frameborder=\"0\" src=\"{address}\"></iframe>\n"
     )
 }
 

@@ -11,6 +11,7 @@ use crate::ui::playground::drafts;
 use crate::ui::playground::select::{Select, option};
 use crate::ui::presenting::present;
 use faultline_figure::talk::{SCENES_MAX, Scene, Talk};
+use faultline_scenario::link::Link;
 use faultline_state::drafts::{Draft, Kind, TALK};
 use faultline_state::presenting::Command;
 use faultline_state::{Action, address, words};
@@ -66,7 +67,11 @@ pub fn use_talk(app: &AppContext) -> Html {
             let app = app.clone();
             Callback::from(move |_: MouseEvent| {
                 // A scene begins with its question.
-                let link = address::to_share(&app.state, false);
+                let mut link = address::to_share(&app.state, false);
+                // What a sandbox has played by itself is no part of the slide.
+                if let Some(opened) = address::of_demonstration(&app.state) {
+                    link = Link { scenario: opened.scenario, digest: None, ..link };
+                }
                 change(&app, |scenes| scenes.push(Scene::of(&link)));
             })
         };

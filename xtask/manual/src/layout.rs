@@ -20,6 +20,7 @@ pub struct Assets {
     icon: String,
     /// The image of the front page's link preview, if it has one. It is a URL if the build knows the site's.
     card: Option<String>,
+    front_page: String,
 }
 
 impl Assets {
@@ -33,6 +34,7 @@ impl Assets {
             style_sheet: find("faultline-", ".css")?,
             icon: find("icon-", ".svg")?,
             card: card.map(|(card, _)| card.to_owned()),
+            front_page: front_page.to_owned(),
         })
     }
 }
@@ -67,6 +69,7 @@ pub fn document(links: &Links, article: &Article, navigation: &Navigation, asset
                 link rel="stylesheet" href=(links.in_site("manual.css"));
                 // It applies the reader's theme.
                 script src=(links.in_site("chapter/first.js")) {}
+                (faultline_header::offline(&assets.front_page, &links.in_site("")))
                 @if links.page.is_essay() { script src=(links.in_site("fault-line.js")) defer {} }
             }
             body {

@@ -40,23 +40,36 @@ pub(super) fn for_other_run(edit: &Annotation) -> Annotation {
     edit
 }
 
-/// An edit in a few words, with its whole text, so that the user can write it elsewhere.
-pub fn describe(edit: &Annotation) -> Text {
+/// An edit in a few words, with its whole text, so that the user can write it elsewhere. `named` words a row.
+pub(crate) fn describe(edit: &Annotation, named: &dyn Fn(&Name) -> Text) -> Text {
+    let all = |rows: &[Name]| Text::list(rows.iter().map(named));
     match edit {
         Annotation::Title(text) => say!("The title “{text}”", "标题“{}”", text.zh),
         Annotation::Caption(text) => say!("The text “{text}” under the title", "标题下的说明“{}”", text.zh),
         Annotation::Rename(node, name) => say!("The name “{name}” for `{node}`", "`{node}` 的名称“{}”", name.zh),
-        Annotation::Label(row, text) => say!("The label “{text}” on `{row}`", "`{row}` 的标签“{}”", text.zh),
-        Annotation::Note(row, text) => say!("The note “{text}” on `{row}`", "`{row}` 的注释“{}”", text.zh),
-        Annotation::Fold(row, text) => say!("The fold “{text}” above `{row}`", "`{row}` 上方的折叠行“{}”", text.zh),
-        Annotation::Culprit(row) => say!("The cause at `{row}`", "标在 `{row}` 的原因"),
+        Annotation::Label(row, text) => {
+            let row = named(row);
+            say!("The label “{text}” on {row}", "{row:#}的标签“{}”", text.zh)
+        }
+        Annotation::Note(row, text) => {
+            let row = named(row);
+            say!("The note “{text}” on {row}", "{row:#}的注释“{}”", text.zh)
+        }
+        Annotation::Fold(row, text) => {
+            let row = named(row);
+            say!("The fold “{text}” above {row}", "{row:#}上方的折叠行“{}”", text.zh)
+        }
+        Annotation::Culprit(row) => {
+            let row = named(row);
+            say!("The cause at {row}", "标在{row:#}的原因")
+        }
         Annotation::Keep(rows) => {
-            let rows = rows.join(", ");
-            say!("Showing `{rows}`", "显示 `{rows}`")
+            let rows = all(rows);
+            say!("Showing {rows}", "显示{rows:#}")
         }
         Annotation::Omit(rows) => {
-            let rows = rows.join(", ");
-            say!("Hiding `{rows}`", "隐藏 `{rows}`")
+            let rows = all(rows);
+            say!("Hiding {rows}", "隐藏{rows:#}")
         }
         _ => Text::new("The order of the columns", "列的顺序"),
     }

@@ -15,7 +15,8 @@ mod tests;
 pub mod text;
 
 pub use change::*;
-pub use edit::{describe, single};
+pub(crate) use edit::describe;
+pub use edit::single;
 pub(crate) use edit::{of_other_run, row_of};
 pub use stored::{Runs, StoredEdits};
 

@@ -71,6 +71,10 @@ impl Guide {
         Guide::start(run, 0)
     }
 
+    pub fn steps_done(&self) -> usize {
+        self.done
+    }
+
     pub fn script(&self) -> &Try {
         &self.composition.tries[self.index]
     }

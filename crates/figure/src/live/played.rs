@@ -30,7 +30,12 @@ impl Played {
         Some(played.swap_remove(whole.or(begun)?))
     }
 
-    pub(crate) fn through(mut guide: Guide, mut now: Instant) -> Option<Played> {
+    pub(crate) fn through(guide: Guide, now: Instant) -> Option<Played> {
+        Played::up_to(guide, now, usize::MAX)
+    }
+
+    /// The same, but it ends at the stop after so many steps.
+    pub fn up_to(mut guide: Guide, mut now: Instant, steps: usize) -> Option<Played> {
         let mut stops = Vec::new();
         loop {
             let run = simulate(guide.scenario.clone(), now);
@@ -38,7 +43,7 @@ impl Played {
             now = stop.at;
             // A sandbox's stop may be beyond its horizon.
             let run = simulate(guide.scenario.clone(), now);
-            if stop.choice.is_none() {
+            if stop.choice.is_none() || stops.len() == steps {
                 stops.push(stop);
                 return Some(Played { run, guide, stops });
             }

@@ -8,6 +8,7 @@ use super::arrangement::Plan;
 use super::exchanges::Traffic;
 use super::order::Item;
 use super::{Column, Lifeline, Row, RowKind, Source, selection};
+use crate::ShownRun;
 use crate::edits::{VERDICT, describe, of_other_run, row_of, single, verdicts_digest};
 use crate::naming::Naming;
 use faultline_protocol::annotation::{Annotation, Extra, Figure, Name};
@@ -45,8 +46,25 @@ impl Unapplied {
         Unapplied { edit, reason: Reason::OtherRun }
     }
 
+    /// With a row's name as an author writes it in a file.
     pub fn sentence(&self) -> Text {
-        let edit = describe(&self.edit);
+        self.worded(&|row| say!("`{row}`", "`{row}`"))
+    }
+
+    /// With what a row says in this run, for a reader of the page.
+    pub fn sentence_in(&self, run: &ShownRun) -> Text {
+        let outline = run.outline();
+        self.worded(&|name| {
+            let index = outline.source(run).item_named(name).and_then(|item| position(&outline.rows, item));
+            match index.map(|index| &outline.rows[index].sentence).filter(|sentence| **sentence != Text::NONE) {
+                Some(sentence) => say!("the row “{sentence}”", "“{}”这一行", sentence.zh),
+                None => Text::new("a row that is not shown", "未显示的某一行"),
+            }
+        })
+    }
+
+    fn worded(&self, named: &dyn Fn(&Name) -> Text) -> Text {
+        let edit = describe(&self.edit, named);
         let why = match self.reason {
             Reason::Missing => Text::new("this run has nothing of that name", "本次运行中没有这个名称"),
             Reason::NoRow => Text::new("the figure has no row for that event", "图中没有该事件对应的行"),

@@ -108,6 +108,13 @@ impl Documents {
         self.of_scenario[scenario]
     }
 
+    /// The other members of a subject's group, if it is their overview and measures them side by side.
+    pub fn compared_by(&self, subject: &Subject) -> impl Iterator<Item = &Document> {
+        let own = self.position(subject).map(|position| &self.all[position]);
+        let group = own.filter(|own| own.is_overview() && own.subject.comparison.is_some()).map(|own| own.group);
+        self.all.iter().filter(move |it| !it.is_overview() && group.is_some_and(|group| std::ptr::eq(group, it.group)))
+    }
+
     /// Whether a scenario belongs to a subject.
     pub fn belongs(&self, scenario: usize, subject: &Subject) -> bool {
         self.of_scenario[scenario].is_some_and(|position| std::ptr::eq(self.all[position].subject, subject))

@@ -11,7 +11,7 @@
 //!
 //! The results have three parts, in this order:
 //!
-//! 1. At most two *questions* that ask what the query asks (`questions`).
+//! 1. At most two *questions* that ask what the query asks (`questions`), compare what it names, or are about its topic (`stops`).
 //! 2. At most three *chapters*, with their thirty-second answers (`chapters`, over the subjects' `documents`).
 //! 3. The *scenarios* (`rank`), under a summary that states their [`Coverage`]. Each has an `excerpt` that says where
 //!    it matched. Both languages are searched, but only the reader's is quoted. On the command line, that is the
@@ -30,13 +30,14 @@ mod passages;
 mod query;
 mod questions;
 mod rank;
+mod stops;
 mod tokens;
 mod vocabulary;
 
 pub use excerpt::Excerpt;
 pub use passages::Field;
 
-use crate::subjects::Subject;
+use crate::subjects::{Subject, numbered};
 use excerpt::Extent;
 use faultline_scenario::catalogue::{Catalogue, Listed};
 use faultline_text::{HAN, Language, Text, say};
@@ -47,6 +48,16 @@ use std::ops::ControlFlow;
 
 /// How many passages one [`Indexer::step`] adds: a few milliseconds of work in a browser.
 const STEP_PASSAGES: usize = 200;
+
+const COMPARE: [&str; 3] = ["compar", "对比", "比较"];
+
+/// The ID of a chapter's thirty-second answer on its page.
+pub const ANSWER_ANCHOR: &str = "answer";
+
+/// Likewise of a follow-up question, by its number from 1.
+pub fn follow_up_anchor(number: usize) -> String {
+    format!("follow-up-{number}")
+}
 
 /// A catalogue, indexed for search.
 pub struct Lookup {
@@ -70,6 +81,7 @@ pub struct Results<'a> {
     closest: Vec<&'static Subject>,
     /// The indices of passages.
     questions: Vec<usize>,
+    comparing: Option<usize>,
     is_answered: bool,
     index: &'a Index,
     query: Query,
@@ -119,6 +131,8 @@ pub struct Question {
     pub subject: &'static Subject,
     /// The ID of its stop on the interview path, if it is not in the subject's chapter.
     pub stop: Option<&'static str>,
+    /// The ID of its answer on the chapter's page.
+    pub anchor: String,
     pub question: Excerpt,
     pub answer: Excerpt,
 }
@@ -213,11 +227,27 @@ impl Results<'_> {
             else {
                 return None;
             };
-            let stop = if let Kind::Stop(id) = paragraph.kind { Some(id) } else { None };
+            let (stop, anchor) = match paragraph.kind {
+                Kind::Stop { id, .. } => (Some(id), ANSWER_ANCHOR.to_owned()),
+                Kind::FollowUp(number) => (None, follow_up_anchor(number)),
+                Kind::Answer | Kind::Prose => return None,
+            };
             let [question, answer] = paragraph.parts()?.map(|text| self.whole(&text, language));
-            Some(Question { subject, stop, question, answer })
+            Some(Question { subject, stop, anchor, question, answer })
         };
         self.questions.iter().filter_map(question).collect()
+    }
+
+    /// The subjects whose measured comparisons the query asks for: all, if it names no topic.
+    pub fn comparisons(&self) -> Vec<&'static Subject> {
+        let typed = self.query.typed.to_lowercase();
+        let subjects = match self.comparing.map(|stop| self.index.passages[stop].field) {
+            Some(Field::Chapter(subject)) => vec![subject],
+            _ if !COMPARE.iter().any(|word| typed.contains(word)) => Vec::new(),
+            _ if self.query.terms.len() <= 1 => numbered().map(|(_, subject)| subject).collect(),
+            _ => self.chapters.clone(),
+        };
+        subjects.into_iter().filter(|subject| subject.comparison.is_some()).collect()
     }
 
     fn whole(&self, text: &Text, language: Language) -> Excerpt {

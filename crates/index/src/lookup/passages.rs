@@ -28,9 +28,13 @@ pub enum Kind {
     /// The thirty-second answer.
     Answer,
     Prose,
-    FollowUp,
-    /// A question of the interview path, with the stop's ID.
-    Stop(&'static str),
+    /// With its number in its chapter, from 1.
+    FollowUp(usize),
+    /// A question of the interview path. `alternatives` are the names of the rows of its tables, in both languages.
+    Stop {
+        id: &'static str,
+        alternatives: &'static [[&'static str; 2]],
+    },
 }
 
 impl Paragraph {
@@ -38,7 +42,7 @@ impl Paragraph {
     pub fn parts(&self) -> Option<[Text; 2]> {
         let [en, zh] = [self.en.split_at(self.first_bytes[0]), self.zh.split_at(self.first_bytes[1])];
         let parts = [Text::new(en.0, zh.0), Text::new(en.1.trim_start(), zh.1)];
-        matches!(self.kind, Kind::FollowUp | Kind::Stop(_)).then_some(parts)
+        matches!(self.kind, Kind::FollowUp(_) | Kind::Stop { .. }).then_some(parts)
     }
 }
 
@@ -121,7 +125,8 @@ pub struct Passage {
 impl Passage {
     /// Whether it is a stop that has its chapter's question, and the gist of its answer.
     pub fn repeats_chapter(&self) -> bool {
-        self.paragraph.is_some_and(|paragraph| paragraph.kind == Kind::Stop(paragraph.chapter))
+        self.paragraph
+            .is_some_and(|paragraph| matches!(paragraph.kind, Kind::Stop { id, .. } if id == paragraph.chapter))
     }
 }
 

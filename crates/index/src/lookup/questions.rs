@@ -64,7 +64,7 @@ pub fn rank(
         let [question, _] = paragraph.parts()?;
 
         let names = [&subject.name.en, &subject.name.zh].map(|it| spelling(it));
-        let is_stop = matches!(paragraph.kind, Kind::Stop(_));
+        let is_stop = matches!(paragraph.kind, Kind::Stop { .. });
         let is_in_place = is_stop || best.is_some_and(|it| std::ptr::eq(it, subject));
         let (answered_min, asked_min) =
             if is_stop { (STOP_ANSWERED_MIN, STOP_ASKED_MIN) } else { (ANSWERED_MIN, ASKED_MIN) };

@@ -13,7 +13,7 @@ use super::index::Index;
 use super::passages::{Field, INHERITED, is_sandbox};
 use super::query::{Query, Terms, sum_over};
 use super::tokens::{joined, keys};
-use super::{Coverage, Hit, Results, questions};
+use super::{Coverage, Hit, Results, questions, stops};
 use faultline_protocol::sandbox::ID_SUFFIX;
 use faultline_sim::sorted::sort_by_key;
 
@@ -72,7 +72,14 @@ pub fn rank(index: &Index, query: Query) -> Results<'_> {
     }
 
     let best = chapters.first().map(|chapter| chapter.subject);
-    let questions = questions::rank(index, &query, &ranker.evidence, &ranker.rarities, best);
+    let mut questions = questions::rank(index, &query, &ranker.evidence, &ranker.rarities, best);
+    let comparing = stops::comparing(index, &query);
+    if let Some((stop, terms)) = comparing {
+        // A question that has both names compares just those two.
+        questions.retain(|it| *it != stop && ranker.evidence[*it].terms & terms == terms);
+        questions.truncate(1);
+        questions.push(stop);
+    }
     let is_answered = !questions.is_empty()
         || matches!(coverage, Coverage::Exact | Coverage::Corrected(_))
         || !matches!(coverage, Coverage::Uncovered(_)) && chapters.iter().any(|chapter| chapter.is_about_query);
@@ -81,8 +88,18 @@ pub fn rank(index: &Index, query: Query) -> Results<'_> {
         closest.clear();
     }
 
+    let topic =
+        chapters.first().filter(|best| is_answered && comparing.is_none() && (best.is_about_query || best.has_title));
+    if let Some(stop) = topic.and_then(|best| stops::of_subject(index, best.subject))
+        && !questions.contains(&stop)
+    {
+        questions.truncate(1);
+        questions.push(stop);
+    }
+
     let chapters = chapters.iter().map(|chapter| chapter.subject).collect();
-    Results { coverage, matches, related, chapters, closest, questions, is_answered, index, query }
+    let comparing = comparing.map(|(stop, _)| stop);
+    Results { coverage, matches, related, chapters, closest, questions, comparing, is_answered, index, query }
 }
 
 impl<'a> Ranker<'a> {

@@ -182,6 +182,23 @@ impl<'a> Heap<'a> {
         Ok(())
     }
 
+    /// How many containers are nested in each other. One that occurs again counts where it first does.
+    pub fn depth_of(&self, value: Value) -> usize {
+        let mut seen = vec![false; self.constants.objects.len() + self.own.objects.len()];
+        let mut level = vec![value];
+        let mut depth = 0;
+        loop {
+            level.retain(
+                |it| matches!(it, Value::Object(index) if !std::mem::replace(&mut seen[*index as usize], true)),
+            );
+            if level.is_empty() {
+                return depth;
+            }
+            depth += 1;
+            level = level.iter().flat_map(|container| self.contents(*container)).copied().collect();
+        }
+    }
+
     #[cold]
     fn overrun(&self, message: Text) -> Exception {
         if self.runs_own_task { Exception::fatal(message) } else { self.limit(message) }

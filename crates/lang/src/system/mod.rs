@@ -143,6 +143,12 @@ impl System {
         for (node, values) in nodes.iter_mut().zip(&values) {
             node.pack_initial(&mut heap, values).map_err(|exception| heap.uncaught(exception, node.at))?;
         }
+        let variables =
+            module.globals.iter().zip(&*globals).filter_map(|(global, value)| Some((global.as_ref()?.1, value)));
+        let fields = nodes.iter().zip(&values).flat_map(|(node, values)| values.iter().map(|value| (node.at, value)));
+        for (at, value) in variables.chain(fields) {
+            heap.check_depth(heap.depth_of(*value)).map_err(|exception| heap.uncaught(exception, at))?;
+        }
         let names = naming::names(&module, &heap, &globals, &nodes)?;
 
         let stored = globals.iter().chain(values.iter().flatten()).filter_map(|value| heap.delay(*value).ok());

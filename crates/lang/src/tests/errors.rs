@@ -109,6 +109,15 @@ fn mistakes_in_names_and_calls() {
 }
 
 #[test]
+fn the_top_level_nests_containers_at_most_32_deep() {
+    let nested = |depth: usize, rest: &str| format!("x = 0\nfor _ in range({depth}): x = [x]\n{rest}");
+    for rest in ["class A(Node): pass\na = A()", "class A(Node):\n  f = 0\na = A(f=x)\nx = 0"] {
+        assert!(build(&nested(32, rest)).is_ok(), "{rest}");
+        assert!(error(&nested(33, rest)).is_some_and(|error| error.message.en.contains("at most 32 deep")), "{rest}");
+    }
+}
+
+#[test]
 fn mistakes_in_declarations() {
     let table = [
         ("", "1:1 There are no nodes."),

@@ -74,7 +74,17 @@ fn read_link(address: &Address, catalogue: Catalogue) -> Read<Link> {
     let path = address.path();
     let id = match address.route() {
         Ok(Route::Run(id)) => id,
-        Ok(_) => path.split('/').map_or(path, |(_, page)| page),
+        Ok(Route::Front) => path.split('/').map_or(path, |(_, page)| page),
+        Ok(Route::Talk) => {
+            let fix = Text::new("Give the link of one of its scenes", "请改用其中一个场景的链接");
+            return Err(
+                path.bad(Text::new("a talk has several runs, not one", "讲解包含多次运行，而这里只接受一次"), fix)
+            );
+        }
+        Ok(_) => {
+            let fix = Text::new("Open it in a browser, or give a run's link", "请在浏览器中打开，或改用某次运行的链接");
+            return Err(path.bad(Text::new("this page is not a run", "这个页面不是一次运行"), fix));
+        }
         Err(bad) => {
             let nearest = near(path.text().rsplit('/').next().unwrap_or_default());
             return Err(Box::new(ParseError { nearest, ..*bad }));

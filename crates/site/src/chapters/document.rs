@@ -9,6 +9,7 @@ use crate::prose::bullets;
 use crate::{course, interview};
 use faultline_chapters::{Chapter, FollowUp};
 use faultline_index::front::{CHECK_SQL, SQL_INVITATION};
+use faultline_index::lookup::{ANSWER_ANCHOR, follow_up_anchor};
 use faultline_index::subjects::{SHOP, numbered};
 use faultline_picture::thumbnail::Thumbnail;
 use faultline_state::address::SQL;
@@ -64,7 +65,7 @@ impl Page<'_> {
                         @if let Some(table) = table { (self.table(table)) }
                         (self.search())
                         (self.task())
-                        section.said id="answer" {
+                        section.said id=(ANSWER_ANCHOR) {
                             h2 { (self.say("Thirty-second answer", "三十秒讲清楚")) }
                             (bullets(&self.words(answer)))
                             @for table in &self.runs.alternatives { (table.html(&self.document)) }
@@ -72,8 +73,8 @@ impl Page<'_> {
                         section.said id="follow-ups" {
                             h2 { (self.say("Follow-up questions", "常见追问")) }
                             div {
-                                @for (asked, thumbnail) in follow_ups.iter().zip(&self.runs.follow_ups) {
-                                    (self.follow_up(asked, thumbnail))
+                                @for (number, (asked, thumbnail)) in (1..).zip(follow_ups.iter().zip(&self.runs.follow_ups)) {
+                                    (self.follow_up(number, asked, thumbnail))
                                 }
                             }
                         }
@@ -109,9 +110,9 @@ impl Page<'_> {
         }
     }
 
-    fn follow_up(&self, asked: &FollowUp, thumbnail: &Thumbnail) -> Markup {
+    fn follow_up(&self, number: usize, asked: &FollowUp, thumbnail: &Thumbnail) -> Markup {
         html! {
-            details {
+            details id=(follow_up_anchor(number)) {
                 summary { (self.words(&asked.question)) }
                 (better_answer(asked, self.edition))
                 p {

@@ -20,6 +20,7 @@ pub(super) fn flashcards(lessons: &[Lesson], document: &Document) -> Markup {
                     option value="mistakes" { (say("Only my mistakes", "只看错题")) }
                     @for lesson in lessons { option value=(lesson.stop.id) { (document.edition.words(lesson.name)) } }
                 }
+                button.quiet id="undo" hidden { (say("Undo", "撤销")) }
                 span.small.muted id="position" role="status" {}
             }
             @for lesson in lessons {

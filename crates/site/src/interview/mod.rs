@@ -4,6 +4,7 @@ mod alternatives;
 mod architecture;
 mod cards;
 mod figure;
+mod offline;
 mod stops;
 #[cfg(test)]
 mod tests;
@@ -16,6 +17,7 @@ use crate::failure::Failure;
 use crate::files::CHAPTERS_FOLDER;
 use crate::shell::Shell;
 use faultline_chapters::Chapter;
+use faultline_header::TOPICS;
 use faultline_index::front::{COURSE, COURSE_FOLDER, INTERVIEW, INTERVIEW_FOLDER};
 use faultline_index::interview::{PARTS, STOPS, Stop, folder_of};
 use faultline_scenario::catalogue::Catalogue;
@@ -43,11 +45,15 @@ pub(crate) fn files(catalogue: Catalogue, shell: &Shell, base: Option<&str>) -> 
 
     let mut files = Vec::new();
     for edition in EDITIONS {
-        let document = Document { folder: INTERVIEW_FOLDER.to_owned(), edition, shell, base };
-        files.push(document.study_page([&INTERVIEW, &INTRODUCTION], "interview", &main(&lessons, &document))?);
+        let mut stops = Vec::new();
         for lesson in &lessons {
-            files.extend(lesson.files(&Document { folder: folder_of(lesson.stop.id), edition, shell, base })?);
+            stops.extend(lesson.files(&Document { folder: folder_of(lesson.stop.id), edition, shell, base })?);
         }
+
+        let document = Document { folder: INTERVIEW_FOLDER.to_owned(), edition, shell, base };
+        let main = main(&lessons, &offline::button(&stops, &document)?, &document);
+        files.push(document.study_page([&INTERVIEW, &INTRODUCTION], "interview", &main)?);
+        files.extend(stops);
     }
     Ok(files)
 }
@@ -57,7 +63,7 @@ pub(crate) fn folders() -> impl Iterator<Item = String> {
     [INTERVIEW_FOLDER.to_owned()].into_iter().chain(STOPS.iter().map(|stop| folder_of(stop.id)))
 }
 
-fn main(lessons: &[Lesson], document: &Document) -> Markup {
+fn main(lessons: &[Lesson], save_offline: &Markup, document: &Document) -> Markup {
     let edition = document.edition;
     let mut rest = lessons.iter();
     html! {
@@ -65,11 +71,12 @@ fn main(lessons: &[Lesson], document: &Document) -> Markup {
         p.prose.begins { (edition.words(&INTRODUCTION)) }
         nav.tabs.scripted aria-label=(edition.words(&INTERVIEW)) {
             a.button href="#path" { (edition.say("Questions", "题目")) }
-            a.button href="#cards" { (edition.say("Flashcards", "闪卡")) }
+            a.button id="to-cards" href="#cards" { (edition.say("Flashcards", "闪卡")) }
             a.button href="#mistakes" { (edition.say("Mistakes", "错题")) span id="mistake-count" {} }
         }
         div id="path" {
             p.progress.scripted { progress max=(lessons.len()) aria-labelledby="read-count" {} span.small.muted id="read-count" {} }
+            p.tools.scripted { a.button.first id="next-stop" href="#continue" hidden {} (save_offline) }
             @for part in PARTS {
                 section {
                     h2 { (edition.words(&part.title)) }
@@ -81,7 +88,7 @@ fn main(lessons: &[Lesson], document: &Document) -> Markup {
         (cards::mistakes(document))
         footer {
             p.tools {
-                a.button href={ (document.up()) "?topics" } { (edition.say("All topics", "全部专题")) }
+                a.button href=(edition.header(&document.up(), &document.folder).href(TOPICS.target)) { (edition.say("All topics", "全部专题")) }
                 a.button href=(document.href(COURSE_FOLDER)) { (edition.words(&COURSE)) }
             }
             details.scripted { summary { (edition.say("Back up your progress", "备份学习进度")) } div id="backup" {} }

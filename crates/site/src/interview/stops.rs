@@ -158,12 +158,13 @@ impl Lesson {
     }
 }
 
-/// The embed, over its opening frame.
+/// The embed, over its opening frame, and a button that stands for its main one while that is below the screen.
 fn sandbox(id: &str, document: &Document) -> Markup {
     let link = format!("1/{id}");
     html! {
         fault-line.scripted src=(document.address(&link)) view=(TRIES) theme="host" name=(STOP_FRAME) {
             div inert { (live::first_frame(&link, document.edition)) }
         }
+        p.pinned id="to-sandbox" hidden { button.button.first { (document.edition.say("Watch it run ↓", "看它运行 ↓")) } }
     }
 }

@@ -12,7 +12,7 @@ use super::{Browser, PlayerState, Route, ScenarioHandle, Section, State, Theme, 
 use faultline_figure::ShownRun;
 use faultline_figure::live::Guide;
 use faultline_figure::subject::suited_to;
-use faultline_figure::talk::Talk;
+use faultline_figure::talk::{SLIDE, Talk};
 use faultline_link::{Address, Route as Named};
 use faultline_scenario::catalogue::{Catalogue, Listed};
 use faultline_scenario::link::{self, Link, Picture};
@@ -137,7 +137,8 @@ pub fn visit(state: &State, text: &str) -> State {
         Ok(Named::Sql) => Ok(Route::Sql(text.into())),
         Ok(Named::Talk) => match Talk::read(text, CATALOGUE) {
             Ok(talk) => {
-                present(&mut next, talk);
+                let slide = address.value(SLIDE).and_then(|number| number.text().parse().ok());
+                present(&mut next, talk, slide.unwrap_or(1));
                 return next;
             }
             Err(problem) => Err(problem),
@@ -162,12 +163,13 @@ pub fn visit(state: &State, text: &str) -> State {
     next
 }
 
-/// Presents a talk from its first scene.
-fn present(state: &mut State, talk: Talk) {
+/// Presents a talk from the scene with this number, or else from its last.
+fn present(state: &mut State, talk: Talk, slide: usize) {
+    let scene = slide.min(talk.scenes.len()).saturating_sub(1);
     state.frame = Default::default();
     set_appearance(state, talk.language, talk.theme);
     state.talk = Rc::new(talk);
-    presenting::show(state, 0, &Default::default(), false);
+    presenting::show(state, scene, &Default::default(), false);
 }
 
 /// Opens a scene of a talk, paused at its start unless it is Live.
@@ -393,8 +395,10 @@ fn section_of(link: &Link, run: &ShownRun) -> Option<Section> {
 
 /// The URL fragment for a state.
 pub fn of(state: &State) -> String {
-    if state.stage.as_ref().is_some_and(|stage| stage.scene.is_some()) {
-        return state.talk.to_string();
+    match state.stage.as_ref().and_then(|stage| stage.scene) {
+        Some(0) => return state.talk.to_string(),
+        Some(scene) => return format!("{}&{SLIDE}={}", state.talk, scene + 1),
+        None => {}
     }
     let embed = if state.frame.embedded { "?embed=1" } else { "" };
     match &state.route {

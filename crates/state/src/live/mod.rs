@@ -1,12 +1,14 @@
 //! Live: playback that is paced by events, and the user's input while it plays.
 
 mod beside;
+mod bookmark;
 mod playback;
 #[cfg(test)]
 mod tests;
 pub mod words;
 
 pub use beside::Beside;
+pub use bookmark::Bookmark;
 pub use playback::{Playback, Toolbar, Tools};
 
 use crate::edit::{edit, setting};
@@ -46,6 +48,8 @@ pub enum Command {
     StartBlank,
     /// Goes to the start of the try with this index, as an edit that can be undone.
     StartTry(usize),
+    /// Pauses at this time in the run of a try that was in progress.
+    ReturnToTry(Box<Scenario>, Instant),
 }
 
 pub(crate) fn act(state: &mut State, command: Command) {
@@ -63,6 +67,11 @@ pub(crate) fn act(state: &mut State, command: Command) {
         Command::StartOver => start_over(state, untouched(&state.player)),
         Command::StartBlank => start_over(state, composition::blank(&state.player.run.scenario)),
         Command::StartTry(index) => start_try(state, index),
+        Command::ReturnToTry(scenario, at) => {
+            state.put(*scenario, words::START_TRY);
+            state.player.run_to(Some(at));
+            state.player.pause_at(at.into());
+        }
     }
 }
 

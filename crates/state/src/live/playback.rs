@@ -1,11 +1,11 @@
 //! The playhead between two events. It moves every frame, so it is kept outside the reducer, which hears only of events.
 
-use super::{Beside, Command};
+use super::{Beside, Bookmark, Command};
 use crate::shared::Shared;
 use crate::{Action, PlayerState};
 use faultline_figure::ShownRun;
 use faultline_figure::live::{
-    Choice, Controls, Guide, Input, Moment, Observer, Outcome, Pace, Status, Stop, Tool, Twin, last_fault,
+    Choice, Controls, Guide, Input, Moment, Observer, Outcome, Pace, Played, Status, Stop, Tool, Twin, last_fault,
 };
 use faultline_sim::time::Instant;
 use faultline_sim::trace::EventIndex;
@@ -237,6 +237,34 @@ impl Playback {
         if self.guide.is_none() && guide.leads(&self.run) {
             self.lead(Some(guide));
         }
+    }
+
+    /// Whether the user has paused a try on its way to the next stop. One that plays by itself may not have begun.
+    pub fn is_paused_in_try(&self, player: &PlayerState) -> bool {
+        let is_on_its_way = self.guide.is_some() && self.waiting_at().is_none();
+        is_on_its_way && !player.playing && (!self.plays_by_itself() || self.has_begun())
+    }
+
+    fn has_begun(&self) -> bool {
+        self.position_ms > self.pace.position_of(self.run.warmed_up())
+    }
+
+    /// The user's place in a try. One that plays by itself has none unless they pause it.
+    pub fn bookmark(&self, player: &PlayerState) -> Option<Bookmark> {
+        let guide = self.guide.as_ref().filter(|_| !self.plays_by_itself() || !player.playing && self.has_begun())?;
+        let at = self.waiting_at().map_or_else(|| self.now(), |stop| stop.at);
+        Some(Bookmark { index: guide.index, steps_done: guide.steps_done(), at })
+    }
+
+    /// Returns to a place in a try, unless the page was opened with another run of the user's.
+    pub fn reopen(&mut self, player: &PlayerState, bookmark: &Bookmark) -> Option<Action> {
+        let start = Guide::start(&self.run, bookmark.index)?;
+        let Played { run, guide, .. } = Played::up_to(start, self.run.warmed_up(), bookmark.steps_done)?;
+        if !player.history.is_demonstration && !guide.leads(&self.run) {
+            return None;
+        }
+        self.lead(Some(guide));
+        Some(Action::Live(Command::ReturnToTry(Box::new(run.scenario.clone()), bookmark.at)))
     }
 
     /// The index of the try that the user follows.

@@ -1,6 +1,6 @@
 //! Playing through the reducer, as the page does.
 
-use super::{Command, Playback};
+use super::{Bookmark, Command, Playback};
 use crate::{Action, Browser, Route, Speed, State, Theme, address};
 use faultline_figure::live::{Grade, Input, Status, horizon};
 use faultline_scenario::link::Picture;
@@ -237,4 +237,41 @@ fn with_reduced_motion_the_first_try_waits_for_the_user() {
     let player = address::first("1/2pc-sandbox", browser).player;
     let playback = Playback::new(&player);
     assert!(!player.playing && playback.awaited_step(&player).is_some_and(|stop| stop.choice.is_some()));
+}
+
+#[test]
+fn a_bookmark_reopens_a_try_wherever_it_was_left() {
+    for link in ["1/2pc-sandbox?embed=1&view=tries", "1/redis-lock-sandbox", "1/raft-sandbox"] {
+        let mut page = Page::open(link);
+        let start = page.playback.start_try(1);
+        page.act(start);
+
+        while page.playback.outcome().is_none() {
+            if page.playback.waiting_at().is_some() {
+                let step = page.playback.proceed();
+                page.act(step);
+            }
+            page.watch(2);
+
+            let bookmark = page.playback.bookmark(&page.state.player).unwrap();
+            let mut reloaded = Page::open(link);
+            let stored = Bookmark::read(&bookmark.to_string()).unwrap();
+            let action = reloaded.playback.reopen(&reloaded.state.player, &stored).unwrap();
+            let Page { state, playback } = reloaded.act(action);
+
+            assert_eq!(state.player.run.scenario.faults, page.state.player.run.scenario.faults, "{link}");
+            assert_eq!(playback.instruction(), page.playback.instruction(), "{link}");
+            assert!(playback.now().as_micros().abs_diff(bookmark.at.as_micros()) <= 1, "{link}");
+            assert_eq!(playback.is_paused_in_try(&state.player), page.playback.waiting_at().is_none(), "{link}");
+        }
+    }
+}
+
+#[test]
+fn a_bookmark_leaves_another_run_alone() {
+    let Page { state, mut playback } = Page::open("1/2pc-sandbox?crash=p1@1ms");
+    for text in ["1 0 0ms", "9 0 0ms", "1 99 5s"] {
+        assert!(playback.reopen(&state.player, &Bookmark::read(text).unwrap()).is_none(), "{text}");
+    }
+    assert_eq!(Bookmark::read("1 soon"), None);
 }

@@ -26,6 +26,7 @@ pub const TRIES: Text = Text::new("Guided tries", "引导实验");
 pub(crate) const START_TRY: Text = Text::new("Start a guided try", "开始引导实验");
 pub const FREE_PLAY: Text = Text::new("Play freely", "自由操作");
 pub const PLAYING: Text = Text::new("Playing…", "播放中…");
+pub const RESUME: Text = Text::new("Resume", "继续播放");
 
 pub fn next_try(name: &Text) -> Text {
     say!("{name} →", "{} →", name.zh)

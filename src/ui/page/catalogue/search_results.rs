@@ -6,9 +6,12 @@ use crate::ui::page::subjects::{beginning, chapter};
 use crate::ui::{environment, history, shop, sql};
 use faultline_index::front::INTERVIEW;
 use faultline_index::interview::folder_of;
-use faultline_index::lookup::{Chapter, Coverage, Excerpt, Field, Hit, Indexer, Lookup, Question, Reason};
+use faultline_index::lookup::{
+    ANSWER_ANCHOR, Chapter, Coverage, Excerpt, Field, Hit, Indexer, Lookup, Question, Reason,
+};
+use faultline_index::subjects::Subject;
 use faultline_scenario::catalogue::Listed;
-use faultline_state::address::CATALOGUE;
+use faultline_state::address::{CATALOGUE, of_comparison};
 use faultline_state::words;
 use faultline_text::say;
 use faultline_text::{Language, Text};
@@ -131,6 +134,7 @@ impl Shown {
             <>
                 if let Some(admission) = admission { <p class="summary muted" role="status">{ admission.in_language(language) }</p> }
                 { for questions.iter().map(|question| question_card(question, language)) }
+                { for results.comparisons().into_iter().filter_map(|subject| comparison_link(subject, language)) }
                 if is_sql { { sql::search_link(query, language) } }
                 { for chapters.iter().map(|chapter| card(chapter, language)) }
                 if is_shop { { shop::search_link(language) } }
@@ -145,21 +149,32 @@ impl Shown {
     }
 }
 
-fn question_card(Question { subject, stop, question, answer, .. }: &Question, language: Language) -> Html {
+fn question_card(Question { subject, stop, anchor, question, answer, .. }: &Question, language: Language) -> Html {
     let on_path = stop.and_then(|id| environment::page_of(&folder_of(id), language));
     let place = if on_path.is_some() { INTERVIEW } else { subject.name.clone() };
-    let in_chapter = || chapter(subject, language).map(|page| page + "#follow-ups");
     html! {
-        <a class="to-chapter question-found" href={on_path.or_else(in_chapter).unwrap_or_else(|| beginning(subject, language))}>
+        <a class="to-chapter question-found" href={on_path.unwrap_or_else(|| in_chapter(subject, anchor, language))}>
             <b>{ marked(question) }<small>{ place.in_language(language) }</small></b>
             <span class="short-answer">{ marked(answer) }</span>
         </a>
     }
 }
 
+fn in_chapter(subject: &Subject, anchor: &str, language: Language) -> String {
+    chapter(subject, language).map_or_else(|| beginning(subject, language), |page| format!("{page}#{anchor}"))
+}
+
+fn comparison_link(subject: &Subject, language: Language) -> Option<Html> {
+    let name = &subject.name;
+    let label = say!("Measured side by side: {name}", "实测对比：{name:#}");
+    Some(
+        html! { <p><a class="onward" href={of_comparison(subject.comparison?)}>{ label.in_language(language) }</a></p> },
+    )
+}
+
 fn card(Chapter { subject, title, answer }: &Chapter, language: Language) -> Html {
     html! {
-        <a class="to-chapter" href={beginning(subject, language)}>
+        <a class="to-chapter" href={in_chapter(subject, ANSWER_ANCHOR, language)}>
             <span class="drawing" data-picture={subject.picture}></span>
             <b>{ marked(title) }<small>{ words::CHAPTER.in_language(language) }</small></b>
             <span class="asks">{ subject.question.in_language(language) }</span>

@@ -1,0 +1,61 @@
+//! Finds the stop of the interview path that a query leads to, although it does not ask the stop's question.
+//!
+//! A query that names two alternatives leads to the stop that compares them: its table has both, or it is the overview of
+//! their group. Any other leads to the stop of the chapter that it is about.
+
+use super::index::Index;
+use super::passages::{Field, Kind, Passage};
+use super::query::{Query, Terms};
+use super::tokens::keys;
+use crate::subjects::Subject;
+
+/// In percent: how much of an alternative's name the query must have. "Redis" names the Redis lock.
+const SPELT_MIN: u32 = 50;
+
+/// The passage of a stop that compares what the query names, and the terms that name it.
+pub fn comparing(index: &Index, query: &Query) -> Option<(usize, Terms)> {
+    index.passages.iter().enumerate().find_map(|(position, passage)| {
+        let Kind::Stop { alternatives, .. } = passage.paragraph?.kind else { return None };
+        let Field::Chapter(subject) = passage.field else { return None };
+
+        let rows: Vec<_> = alternatives.iter().map(|names| names.map(keys)).collect();
+        let in_table = naming_two(rows.iter().map(|names| &names[..]), query, index);
+        let members = index.documents.compared_by(subject).filter(|_| passage.repeats_chapter());
+        let terms = in_table.or_else(|| naming_two(members.map(|member| &member.titles[..]), query, index))?;
+        Some((position, terms))
+    })
+}
+
+/// The terms that each name only one of the alternatives, if they name at least two. An alternative has several names.
+fn naming_two<'a>(
+    alternatives: impl Iterator<Item = &'a [Vec<String>]>,
+    query: &Query,
+    index: &Index,
+) -> Option<Terms> {
+    let mut spellings = Vec::new();
+    for names in alternatives {
+        let mut mentioned = 0;
+        let mut named = 0;
+        for name in names {
+            let (terms, share) = query.spelling(&index.tokens(name), index);
+            mentioned |= terms;
+            named |= if share >= SPELT_MIN { terms } else { 0 };
+        }
+        spellings.push((mentioned, named & query.countable()));
+    }
+
+    let mut once: Terms = 0;
+    let mut repeated = 0;
+    for (mentioned, _) in &spellings {
+        repeated |= once & mentioned;
+        once |= mentioned;
+    }
+    let own: Vec<Terms> = spellings.iter().map(|(_, named)| named & !repeated).filter(|terms| *terms != 0).collect();
+    (own.len() >= 2).then(|| own.iter().fold(0, |all, terms| all | terms))
+}
+
+/// The passage of a subject's own stop.
+pub fn of_subject(index: &Index, subject: &Subject) -> Option<usize> {
+    let is_own = |passage: &Passage| matches!(passage.field, Field::Chapter(own) if std::ptr::eq(own, subject));
+    index.passages.iter().position(|passage| passage.repeats_chapter() && is_own(passage))
+}
