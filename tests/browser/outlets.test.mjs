@@ -202,7 +202,7 @@ test("a new name reaches a sandbox's buttons, its tries and its slide, which can
     await write(page, "#figure-node-c1", "Worker A");
     await page.locator("#close-sharing").click();
     await page.locator("#try-0").click();
-    await page.locator(".live-guide", { hasText: "Worker A holds the lock" }).waitFor();
+    await page.locator(".live-guide", { hasText: "Worker A has written its data" }).waitFor();
     await page.locator("#leave-try").click();
 
     await page.locator("#start-over").click();

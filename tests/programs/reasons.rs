@@ -169,7 +169,8 @@ fn assert_is_exact(beyond: &Beyond) {
         assert!(holds([&scenario.faults[..index], &scenario.faults[index + 1..]].concat()), "fault {index}: {context}");
     }
     for name in phrases.iter().filter_map(|it| it.strip_prefix("if ")?.strip_suffix(" never restarts")) {
-        let node = run.topology.named(name).expect("a node");
+        let mut nodes = (0..run.topology.nodes.len() as u8).map(NodeId);
+        let node = nodes.find(|node| run.topology.display_name(*node).en == name).expect("a node");
         let restart = Fault::Restart { node, injection_point: InjectionPoint::At(Instant::START + scenario.until) };
         assert!(holds([&scenario.faults[..], &[restart]].concat()), "{name} may restart: {context}");
     }

@@ -367,8 +367,16 @@ impl IncrementalRun {
 
     /// A fingerprint of the state at the end of an instant, for cycle detection. `None` within an instant, or if
     /// randomness or pending faults could make equal states diverge.
+    ///
+    /// It reads every message in flight. With many of them only some events have one, so that the cost per event stays
+    /// the same, and a cycle is found a few rounds later.
     pub(crate) fn cycle_fingerprint(&self) -> Option<u64> {
+        const HASHED_PER_EVENT: usize = 64;
+
         let driver = &self.driver;
+        if !(driver.events() as usize).is_multiple_of(1 + driver.pending_actions() / HASHED_PER_EVENT) {
+            return None;
+        }
         let ends_instant = matches!(driver.next(), Next::Act(Act { at, .. }) if at > driver.now());
         (ends_instant && !driver.draws() && !driver.is_awaiting_faults()).then(|| driver.shape())
     }

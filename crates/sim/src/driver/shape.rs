@@ -97,6 +97,11 @@ impl Driver {
         hasher.finish()
     }
 
+    /// How many deliveries, timers and disk syncs are scheduled. The time to compute a shape grows with it.
+    pub fn pending_actions(&self) -> usize {
+        self.world.event_queue.len()
+    }
+
     /// Whether any fault has yet to start or end.
     pub fn is_awaiting_faults(&self) -> bool {
         let sent = |name| self.world.counts.next(&CounterKey::named(name)) > name.ordinal;
