@@ -15,6 +15,10 @@ fn found(query: &str) -> Vec<&'static str> {
     LOOKUP.find(query).into_iter().map(|listed| listed.scenario_spec.id).collect()
 }
 
+fn stops(query: &str) -> Vec<&'static str> {
+    LOOKUP.search(query).questions(language_of(query)).iter().filter_map(|it| it.stop).collect()
+}
+
 fn chapters(query: &str) -> Vec<String> {
     LOOKUP.search(query).chapters(language_of(query)).iter().filter_map(|chapter| chapter.subject.chapter()).collect()
 }
@@ -148,7 +152,40 @@ fn a_question_that_is_answered_already_comes_first() {
     ] {
         assert_eq!(first(query).as_deref(), Some(question));
     }
-    assert_eq!(["2PC", "一致性哈希", "锁过期", "split brain"].map(first), [None, None, None, None]);
+}
+
+#[test]
+fn a_topics_name_finds_its_stop_first() {
+    for stop in faultline_index::interview::STOPS.iter().filter(|stop| stop.own.is_none()) {
+        let (_, subject) =
+            faultline_index::subjects::numbered().find(|(_, it)| it.chapter().as_deref() == Some(stop.id)).unwrap();
+        for name in [&subject.name.en, &subject.name.zh] {
+            assert_eq!(stops(name).first(), Some(&stop.id), "{name}");
+        }
+    }
+}
+
+#[test]
+fn most_queries_find_their_stop() {
+    let queries: Vec<_> = labelled(include_str!("queries/stops.txt")).collect();
+    let missed: Vec<_> =
+        queries.iter().filter(|(query, right)| !stops(query).iter().any(|it| right.contains(it))).collect();
+    assert!(100 * missed.len() <= 15 * queries.len(), "{missed:?}");
+}
+
+#[test]
+fn two_alternatives_find_what_compares_them() {
+    for (query, stop, comparison) in [
+        ("2PC or TCC?", "which-scheme", "transactions"),
+        ("saga 和本地消息表怎么选", "which-scheme", "transactions"),
+        ("zk vs redlock", "redis-or-zookeeper", "locks"),
+        ("round robin or consistent hashing", "load-balancing", "balancing"),
+    ] {
+        assert!(stops(query).contains(&stop), "{query}");
+        assert_eq!(LOOKUP.search(query).comparisons()[0].comparison, Some(comparison), "{query}");
+    }
+    assert!(LOOKUP.search("compare").comparisons().len() > 10);
+    assert!(LOOKUP.search("tcc").comparisons().is_empty());
 }
 
 #[test]

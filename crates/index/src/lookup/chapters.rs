@@ -43,6 +43,8 @@ pub struct Ranked {
     pub subject: &'static Subject,
     /// The query has one of its titles in full.
     pub has_title: bool,
+    /// The largest share of the query's weight that such a title has, in percent.
+    pub title_share: u32,
     /// Its titles, its keywords and its text have the words that matter in the query, and one of the first two has some.
     pub is_about_query: bool,
     /// The terms that it has anywhere.
@@ -57,6 +59,7 @@ pub fn rank(index: &Index, query: &Query, evidence: &[Evidence]) -> (Vec<Ranked>
     let unscored = |document: &Document| Ranked {
         subject: document.subject,
         has_title: false,
+        title_share: 0,
         is_about_query: false,
         terms: 0,
         name_rarity: 0,
@@ -157,6 +160,7 @@ impl Scorer<'_> {
 
     /// Terms count again in a title, by how much of it they spell.
     fn add_titles(&mut self) {
+        let total = self.weigh(self.query.countable()).max(1);
         for (position, document) in self.index.documents.all.iter().enumerate() {
             let mut bonus = 0;
             for title in &document.titles {
@@ -166,6 +170,7 @@ impl Scorer<'_> {
                 if share == 100 {
                     let ranked = &mut self.ranked[position];
                     ranked.has_title = true;
+                    ranked.title_share = ranked.title_share.max(100 * rarity / total);
                     ranked.name_rarity = ranked.name_rarity.max(rarity);
                 }
             }

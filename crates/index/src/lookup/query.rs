@@ -240,7 +240,17 @@ impl Parser<'_> {
     fn synonyms(&self, word: &Word) -> Vec<Vec<Token>> {
         let keys = &self.keys[word.clone()];
         let groups = self.index.synonyms.iter().filter(|group| group.iter().any(|member| member.keys == keys));
-        groups.flatten().filter(|member| member.keys != keys).map(|member| self.index.tokens(&member.keys)).collect()
+        let mut forms = Vec::new();
+        for member in groups.flatten().filter(|member| member.keys != keys) {
+            forms.push(self.index.tokens(&member.keys));
+            // "ZooKeeper" is indexed as two words.
+            if let [word] = &member.keys[..]
+                && word.is_ascii()
+            {
+                forms.extend(self.spellings(word, 2));
+            }
+        }
+        forms
     }
 
     /// The token of a lower-case word, if the catalogue has it.

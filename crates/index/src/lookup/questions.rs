@@ -14,7 +14,7 @@ use super::tokens::{joined, keys};
 use crate::subjects::Subject;
 use faultline_sim::sorted::sort_by_key;
 
-const QUESTIONS_MAX: usize = 2;
+pub const QUESTIONS_MAX: usize = 2;
 
 /// In percent of the query's weight: what the question, its answer and its chapter's name must have, and the question alone.
 const ANSWERED_MIN: u32 = 85;
@@ -65,7 +65,9 @@ pub fn rank(
 
         let names = [&subject.name.en, &subject.name.zh].map(|it| spelling(it));
         let is_stop = matches!(paragraph.kind, Kind::Stop { .. });
-        let is_in_place = is_stop || best.is_some_and(|it| std::ptr::eq(it, subject));
+        // No chapter has the answer of a stop that only leads to one.
+        let has_own_answer = is_stop && !passage.repeats_chapter();
+        let is_in_place = has_own_answer || best.is_some_and(|it| std::ptr::eq(it, subject));
         let (answered_min, asked_min) =
             if is_stop { (STOP_ANSWERED_MIN, STOP_ASKED_MIN) } else { (ANSWERED_MIN, ASKED_MIN) };
         let (asked, spelt) = [&question.en, &question.zh].map(|it| spelling(it)).into_iter().max_by_key(|it| it.1)?;
@@ -73,8 +75,7 @@ pub fn rank(
             && share(asked) >= asked_min
             && spelt >= if is_in_place { SPELT_MIN } else { SPELT_ELSEWHERE_MIN };
 
-        // No chapter has the answer of a stop that only leads to one, so the words may all be in that answer.
-        let has_own_answer = is_stop && !passage.repeats_chapter();
+        // So the words may all be in that answer.
         let is_in_answer = has_own_answer
             && best.is_none_or(|it| std::ptr::eq(it, subject))
             && query.countable().count_ones() > 1

@@ -74,13 +74,8 @@ pub fn rank(index: &Index, query: Query) -> Results<'_> {
     let best = chapters.first().map(|chapter| chapter.subject);
     let mut questions = questions::rank(index, &query, &ranker.evidence, &ranker.rarities, best);
     let comparing = stops::comparing(index, &query);
-    if let Some((stop, terms)) = comparing {
-        // A question that has both names compares just those two.
-        questions.retain(|it| *it != stop && ranker.evidence[*it].terms & terms == terms);
-        questions.truncate(1);
-        questions.push(stop);
-    }
     let is_answered = !questions.is_empty()
+        || comparing.is_some()
         || matches!(coverage, Coverage::Exact | Coverage::Corrected(_))
         || !matches!(coverage, Coverage::Uncovered(_)) && chapters.iter().any(|chapter| chapter.is_about_query);
 
@@ -88,13 +83,12 @@ pub fn rank(index: &Index, query: Query) -> Results<'_> {
         closest.clear();
     }
 
-    let topic =
-        chapters.first().filter(|best| is_answered && comparing.is_none() && (best.is_about_query || best.has_title));
-    if let Some(stop) = topic.and_then(|best| stops::of_subject(index, best.subject))
-        && !questions.contains(&stop)
-    {
-        questions.truncate(1);
-        questions.push(stop);
+    if let Some((stop, terms)) = comparing {
+        // A question that has both names compares just those two.
+        questions.retain(|it| ranker.evidence[*it].terms & terms == terms);
+        stops::add(&mut questions, stop);
+    } else {
+        stops::add_topic(&mut questions, &chapters, index);
     }
 
     let chapters = chapters.iter().map(|chapter| chapter.subject).collect();

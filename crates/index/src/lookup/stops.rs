@@ -3,17 +3,26 @@
 //! A query that names two alternatives leads to the stop that compares them: its table has both, or it is the overview of
 //! their group. Any other leads to the stop of the chapter that it is about.
 
+use super::chapters::Ranked;
 use super::index::Index;
 use super::passages::{Field, Kind, Passage};
 use super::query::{Query, Terms};
+use super::questions::QUESTIONS_MAX;
 use super::tokens::keys;
 use crate::subjects::Subject;
 
 /// In percent: how much of an alternative's name the query must have. "Redis" names the Redis lock.
 const SPELT_MIN: u32 = 50;
+/// In percent of the query's weight: what a chapter's title must have for the query to be just its name.
+const NAMED_MIN: u32 = 70;
 
 /// The passage of a stop that compares what the query names, and the terms that name it.
 pub fn comparing(index: &Index, query: &Query) -> Option<(usize, Terms)> {
+    // Two terms with nothing between them are one name, such as TCC事务.
+    if matches!(&query.terms[..], [first, second] if query.typed == first.typed.clone() + &second.typed) {
+        return None;
+    }
+
     index.passages.iter().enumerate().find_map(|(position, passage)| {
         let Kind::Stop { alternatives, .. } = passage.paragraph?.kind else { return None };
         let Field::Chapter(subject) = passage.field else { return None };
@@ -54,8 +63,28 @@ fn naming_two<'a>(
     (own.len() >= 2).then(|| own.iter().fold(0, |all, terms| all | terms))
 }
 
+/// Adds the stop of the chapter that the query names, before the `questions`, or else that of its best chapter after them.
+pub fn add_topic(questions: &mut Vec<usize>, chapters: &[Ranked], index: &Index) {
+    let named = chapters.iter().rev().filter(|it| it.title_share >= NAMED_MIN).max_by_key(|it| it.title_share);
+    let Some(stop) = named.or(chapters.first()).and_then(|topic| of_subject(index, topic.subject)) else { return };
+    if named.is_some() {
+        questions.retain(|it| *it != stop);
+        questions.insert(0, stop);
+    }
+    add(questions, stop);
+}
+
+/// It takes the last place, if there is none left.
+pub fn add(questions: &mut Vec<usize>, stop: usize) {
+    questions.truncate(QUESTIONS_MAX);
+    if !questions.contains(&stop) {
+        questions.truncate(QUESTIONS_MAX - 1);
+        questions.push(stop);
+    }
+}
+
 /// The passage of a subject's own stop.
-pub fn of_subject(index: &Index, subject: &Subject) -> Option<usize> {
+fn of_subject(index: &Index, subject: &Subject) -> Option<usize> {
     let is_own = |passage: &Passage| matches!(passage.field, Field::Chapter(own) if std::ptr::eq(own, subject));
     index.passages.iter().position(|passage| passage.repeats_chapter() && is_own(passage))
 }

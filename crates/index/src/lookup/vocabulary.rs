@@ -37,6 +37,7 @@ pub const SYNONYMS: &[&str] = &[
     "restart reboot",
     "database db",
     "zookeeper zk",
+    "redlock 红锁",
     "elasticsearch es",
     "sandbox 沙盒 沙箱 试玩",
     "对比 比较",
