@@ -93,12 +93,18 @@ async function file({ request, clientId }) {
   return instead && shownOffline.has(asker) ? instead : preferNetwork(request, instead);
 }
 
+/** A host may forbid referrers. */
+async function pageInView() {
+  const open = await clients.matchAll({ type: "window" });
+  return open.find(({ frameType, visibilityState }) => frameType !== "nested" && visibilityState === "visible")?.url ?? "";
+}
+
 async function page(request) {
   const address = plain(request.url);
   if (address.startsWith(`${scope}saved/`)) return savedPages(address, 200);
 
   // The app serves the page that has embedded it or led to it.
-  const asker = address === scope ? plain(request.referrer) : "";
+  const asker = address === scope ? plain(request.referrer || (await pageInView())) : "";
   const instead = await kept(address, asker);
   const isFrameOfKeptPage = instead && request.destination === "iframe" && shownOffline.has(asker);
   const response = isFrameOfKeptPage ? instead : await preferNetwork(request, instead).catch(() => savedPages(address, 503));

@@ -3,9 +3,9 @@
 import { test } from "node:test";
 import assert from "node:assert/strict";
 import { phone, studying } from "./lib/course.mjs";
-import { watchUntilStop } from "./lib/live.mjs";
+import { centreOf, clock, watchUntilStop } from "./lib/live.mjs";
 import { site } from "./lib/stage.mjs";
-import { frames } from "./lib/wait.mjs";
+import { frames, paceFrames, until } from "./lib/wait.mjs";
 
 test("the path leads from the front page to answers, flashcards and a list of mistakes that empties again", async () => {
   await studying("", async (page) => {
@@ -157,7 +157,8 @@ async function playTries(page, stage) {
 /** @param {import("playwright-core").Page} page */
 async function playStop(page) {
   await page.frameLocator("fault-line iframe").locator("#proceed").waitFor();
-  assert.equal(await page.locator(".first").count(), 0);
+  await page.locator("#to-sandbox button").tap();
+  assert.equal(await page.locator(".first:visible").count(), 0);
   return playTries(page, page.frames()[1]);
 }
 
@@ -179,4 +180,146 @@ test("the main button alone plays the demo, and then each stop's tries in turn, 
     assert.deepEqual(await playStop(page), ["is-held", "is-held"]);
     await page.locator("[data-card]:visible").waitFor();
   }, { ...phone, reducedMotion: "no-preference" });
+});
+
+const small = { ...phone, viewport: { width: 360, height: 640 }, reducedMotion: "no-preference" };
+
+/** @param {import("playwright-core").Page} page */
+async function sandboxOf(page) {
+  await page.frameLocator("fault-line iframe").locator("#proceed").waitFor();
+  return page.frames()[1];
+}
+
+/** @param {import("playwright-core").Locator} locator */
+async function doubleTap(locator) {
+  await locator.tap({ trial: true });
+  const { x, y } = await centreOf(locator);
+  await locator.page().mouse.dblclick(x, y, { delay: 30 });
+}
+
+test("on a small phone a try plays only with its picture, its sentence and its main button in view", async () => {
+  for (const stop of ["tcc/", "redis-lock/zh/"]) {
+    await studying(`interview/${stop}`, async (page) => {
+      const frame = await sandboxOf(page);
+      const assertInView = async () => {
+        for (const part of ["#flow", ".live-guide p", "#proceed"]) {
+          const { y, height } = await frame.locator(part).boundingBox();
+          assert.ok(y >= 0 && y + height <= 640, `${part} is at ${y}`);
+        }
+      };
+      const start = await clock(frame);
+      await paceFrames(frame, 500);
+      for (let count = 0; count < 20; count += 1) await frames(frame);
+      assert.equal(await clock(frame), start);
+
+      await page.locator("#to-sandbox button").tap();
+      await until(page, "it plays", async () => (await clock(frame)) !== start);
+      await assertInView();
+
+      await page.evaluate(() => scrollTo(0, 0));
+      await page.locator("#to-sandbox button").waitFor();
+      await frame.locator("#try-1").tap();
+      await watchUntilStop(frame);
+      await assertInView();
+    }, small);
+  }
+});
+
+test("a paused try continues from the main button, also after a reload", async () => {
+  for (const path of ["interview/redis-lock/", "#1/redis-lock-sandbox"]) {
+    await studying(path, async (page) => {
+      const stage = async () => (path.startsWith("#") ? page : sandboxOf(page));
+      let live = await stage();
+      await live.locator("#try-1").tap();
+      await watchUntilStop(live);
+      await live.locator("#proceed").tap();
+      await live.locator("#proceed[aria-disabled]").waitFor();
+      await live.locator("#play").tap();
+      await live.locator("#proceed", { hasText: "Resume" }).waitFor();
+      const paused = await clock(live);
+
+      await page.reload();
+      live = await stage();
+      await live.locator("#proceed", { hasText: "Resume" }).waitFor();
+      assert.equal(await clock(live), paused);
+      await live.locator("#proceed").tap();
+      await watchUntilStop(live);
+      await live.locator(".is-result .is-violated").waitFor();
+    }, small);
+  }
+});
+
+test("a double tap takes one step of a try", async () => {
+  await studying("interview/redis-lock/", async (page) => {
+    const frame = await sandboxOf(page);
+    await page.locator("#to-sandbox button").tap();
+    await watchUntilStop(frame);
+    await doubleTap(frame.locator("#proceed", { hasText: "→" }));
+    await watchUntilStop(frame);
+    assert.match(await frame.locator("#proceed").innerText(), /^Pause Client 1/);
+  }, small);
+});
+
+test("a figure says that it is loading or has failed, and can be retried", async () => {
+  for (const missing of [/_bg\.wasm$/, /page-\w+_\d+\.wasm$/, /:\d+\/(#|$)/]) {
+    await studying("interview/", async (page, complaints) => {
+      const { promise: isRefused, resolve: refuse } = deferred();
+      await page.route(missing, (route) => isRefused.then(() => route.abort()));
+      await page.goto(`${site.url}interview/tcc/`, { waitUntil: "domcontentloaded" });
+      await page.locator("fault-line").getByText("Loading…").waitFor();
+      refuse();
+      await page.getByText("The figure could not be loaded.").waitFor();
+
+      await page.unroute(missing);
+      await page.getByRole("button", { name: "Retry" }).tap();
+      await sandboxOf(page);
+      await page.locator("fault-line").getByText(/Loading…|could not be/).waitFor({ state: "detached" });
+      complaints.length = 0;
+    }, { ...small, warm: undefined });
+  }
+});
+
+function deferred() {
+  let resolve;
+  return { promise: new Promise((settle) => (resolve = settle)), resolve };
+}
+
+test("a double tap grades no card, a grade can be undone, and a deck survives a look at the mistakes", async () => {
+  await studying("interview/#cards/tcc", async (page) => {
+    await doubleTap(page.locator("#reveal"));
+    assert.equal(await page.locator("#position").innerText(), "1 / 5");
+    await doubleTap(page.locator("#missed"));
+    assert.equal(await page.locator("#cards").getAttribute("data-side"), "question");
+
+    await page.getByRole("link", { name: "Mistakes 1" }).tap();
+    await page.getByRole("link", { name: "Flashcards" }).tap();
+    await page.locator("#position", { hasText: "2 / 5" }).waitFor();
+    await page.locator("#undo").tap();
+    await page.locator("#position", { hasText: "1 / 5" }).waitFor();
+    assert.equal(await page.locator("#mistake-count").innerText(), "");
+    assert.equal(await page.locator("#undo").isVisible(), false);
+  }, small);
+});
+
+test("the front page and the list continue at the next unread stop", async () => {
+  await studying("interview/3pc/", async (page) => {
+    await page.goto(`${site.url}interview/2pc/`);
+    await page.goto(`${site.url}interview/`);
+    await page.getByRole("link", { name: "Continue: 6 TCC" }).waitFor();
+    await page.goto(site.url);
+    await page.locator("#next-stop").tap();
+    await page.waitForURL("**/interview/tcc/");
+  }, phone);
+});
+
+test("a Chinese stop's search stays Chinese in an English browser, and a result opens at its answer", async () => {
+  await studying("interview/tcc/zh/", async (page) => {
+    await page.getByRole("link", { name: "搜索场景" }).tap();
+    await page.locator("#search").fill("延迟双删要延迟多久");
+    await page.getByRole("link", { name: /延迟双删的延迟时间应设为多久/ }).first().tap();
+    const opened = page.locator("#follow-ups details[open]");
+    assert.equal(await opened.locator("summary").innerText(), "延迟双删的延迟时间应设为多久？");
+    const { y } = await opened.boundingBox();
+    assert.ok(y >= -1 && y < 600, `the answer is at ${y}`);
+  }, phone);
 });

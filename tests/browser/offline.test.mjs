@@ -7,9 +7,10 @@ import { tmpdir } from "node:os";
 import { join, relative } from "node:path";
 import { launch, open, started } from "./lib/browser.mjs";
 import { cachedFiles, protocolFiles } from "./lib/chunks.mjs";
-import { address, follow, question } from "./lib/laboratory.mjs";
-import { dist, serve } from "./lib/server.mjs";
-import { idle, until } from "./lib/wait.mjs";
+import { follow, question } from "./lib/laboratory.mjs";
+import { watchUntilStop } from "./lib/live.mjs";
+import { dist, filesIn, serve } from "./lib/server.mjs";
+import { frames, idle, until } from "./lib/wait.mjs";
 
 let browser;
 before(async () => {
@@ -29,15 +30,15 @@ const untilInPage = (page, what, holds, argument) => until(page, what, () => pag
 /** Copies the app without the static pages, which are most of the site. */
 const copyApp = (folder) => cp(dist, folder, { recursive: true, filter: (path) => !["s", "learn", "manual"].includes(relative(dist, path)) });
 
-/** Resolves once the service worker has the index and all that the page has fetched. */
+/** Resolves once the service worker has the page and all that it has fetched. */
 const kept = (page) =>
   untilInPage(page, "the page is kept", async () => {
     const { active, scope } = (await navigator.serviceWorker.getRegistration()) ?? {};
     if (active?.state !== "activated" || !navigator.serviceWorker.controller) return false;
-    const glue = document.querySelector("link[rel=modulepreload]").href.split("/").pop();
-    const files = performance.getEntriesByType("resource").map(({ name }) => name).filter((name) => !name.endsWith("/"));
-    const responses = await Promise.all(files.map((file) => caches.match(file)));
-    return responses.every(Boolean) && (await (await caches.match(scope))?.text())?.includes(glue);
+    const [version] = /-[0-9a-f]{16}/.exec(document.querySelector("meta[name=faultline-module]").content);
+    const files = performance.getEntriesByType("resource").map(({ name }) => name).filter((name) => !name.split("#")[0].endsWith("/"));
+    const wanted = [...files, location.origin + location.pathname];
+    return (await Promise.all(wanted.map((file) => caches.match(file, { cacheName: `faultline ${scope} ${version}` })))).every(Boolean);
   });
 
 const versions = (page) => page.evaluate(() => caches.keys());
@@ -45,7 +46,7 @@ const module = (page) => page.locator("link[rel=modulepreload]").evaluate(({ hre
 const uncaught = ({ complaints }) => complaints.filter((complaint) => complaint.startsWith("Uncaught"));
 
 for (const under of ["/", "/talks/lab/"]) {
-  test(`under ${under} what was used works without a network: another scenario, a search, a scenario's own page`, async () => {
+  test(`under ${under} what was used works without a network: another scenario and a search`, async () => {
     const site = await serve({ under });
     try {
       const visit = await visiting(site);
@@ -69,13 +70,6 @@ for (const under of ["/", "/talks/lab/"]) {
       await follow(page, "1/2pc?mistake=prepared-timeout-commit&t=0ms&view=explore");
       await page.locator("#explore-start").click();
       await page.locator(".trial").waitFor();
-      await page.goto(`${site.url}s/2pc-coordinator-dies/zh/`);
-      await question(page).filter({ hasText: /协调者随后宕机/ }).waitFor();
-      await address(page, /^#1\/2pc-coordinator-dies(\?|$)/);
-      assert.match(await page.locator("html").getAttribute("lang"), /^zh/);
-      await page.goto(`${site.url}s/2pc-coordinator-dies/#1/2pc-coordinator-dies?t=1ms&lang=en`);
-      await question(page).filter({ hasText: /coordinator/ }).waitFor();
-      await address(page, /t=1ms/);
       assert.equal(site.requests.length, asked, "something was answered");
       assert.deepEqual(uncaught(visit), []);
       await visit.close();
@@ -102,7 +96,7 @@ test("a scenario's page that was opened once works offline, and another protocol
     await question(page).filter({ hasText: /coordinator/ }).waitFor();
     assert.equal(await page.locator("#unavailable").count(), 0);
     await follow(page, "1/3pc-all-yes");
-    await page.locator("#unavailable", { hasText: /Offline, only what you have used/ }).waitFor();
+    await page.locator("#unavailable", { hasText: /Offline, only what you have used.*Saved pages/ }).waitFor();
     site.down = false;
     await page.getByRole("button", { name: "Retry" }).click();
     await question(page).filter({ hasText: /third round/ }).waitFor();
@@ -135,7 +129,9 @@ async function renewed(folder) {
   const [, hash] = names.map((name) => /^page-([0-9a-f]+)\.js$/.exec(name)).find(Boolean);
   const other = [...hash].reverse().join("");
   const anew = (text) => text.replaceAll(hash, other);
-  await writeFile(join(folder, "index.html"), anew(await readFile(join(folder, "index.html"), "utf8")));
+  for (const page of (await filesIn(folder)).filter((file) => file.endsWith("index.html"))) {
+    await writeFile(join(folder, page), anew(await readFile(join(folder, page), "utf8")));
+  }
   for (const name of names.filter((name) => name.includes(hash))) await rename(join(folder, name), join(folder, anew(name)));
   return other;
 }
@@ -204,6 +200,115 @@ test("an index of another version is not kept, and the caches of earlier service
     await kept(page);
     await page.reload();
     await until(page, "one cache is left", async () => (await versions(page)).length === 1);
+    await visit.close();
+  } finally {
+    await site.close();
+    await rm(folder, { recursive: true });
+  }
+});
+
+const phone = { serviceWorkers: "allow", reducedMotion: "no-preference", picture: null, viewport: { width: 390, height: 760 } };
+
+/** Plays a stop's second try to its result, and looks at its images. */
+async function useStop(page) {
+  await page.locator("h1[data-stop]").waitFor();
+  await page.evaluate(() => Promise.all([...document.images].map((image) => Object.assign(image, { loading: "eager" }).decode())));
+  if ((await page.locator("fault-line").count()) === 0) return;
+
+  await page.frameLocator("fault-line iframe").locator("#try-1").click();
+  const frame = page.frames()[1];
+  await frame.locator("#try-1[aria-current]").waitFor();
+  for (;;) {
+    await watchUntilStop(frame);
+    if (await frame.locator(".is-result").count()) return;
+    await frame.locator("#proceed").dispatchEvent("click");
+    await frames(frame);
+  }
+}
+
+/** Resolves once the page and the app in its frame are kept. */
+async function keptWithFigure(page) {
+  await kept(page);
+  await until(page, "the figure is kept", async () => (await cachedFiles(page)).includes("/"));
+}
+
+test("every kind of page works offline once it was opened, wherever the reader first arrived, and any other lists them", async () => {
+  const paths = ["interview/tcc/zh/", "learn/2pc/", "interview/#cards", "course/", "manual/guide/sql/", "manual/examples/consistent-hashing/"];
+  const site = await serve();
+  try {
+    const visit = await open(browser, "about:blank", { ...phone, origins: [site.origin] });
+    const { page } = visit;
+    for (const path of paths) {
+      await page.goto(site.url + path);
+      await (path === paths[0] ? keptWithFigure(page) : kept(page));
+      if (path.includes("examples")) await page.frameLocator("fault-line iframe >> nth=0").locator("#composed").waitFor();
+      await idle(page);
+    }
+
+    site.down = true;
+    visit.complaints.length = 0;
+    await page.goto(site.url + paths[0]);
+    await useStop(page);
+    for (const path of paths.slice(1)) {
+      assert.equal((await page.goto(site.url + path)).status(), 200, path);
+      if (path.endsWith("#cards")) await page.locator("#reveal").click();
+      if (path.includes("examples")) await page.frameLocator("fault-line iframe >> nth=0").locator("#composed").waitFor();
+    }
+    assert.deepEqual(uncaught(visit), []);
+
+    await page.goto(`${site.url}interview/raft/`);
+    await page.getByRole("heading", { name: "This page is not saved for offline use" }).waitFor();
+    assert.equal(await page.locator("li a").count(), paths.length + 1);
+    await page.getByRole("link", { name: /TCC/ }).click();
+    await page.locator("h1[data-stop=tcc]").waitFor();
+    await visit.close();
+  } finally {
+    await site.close();
+  }
+});
+
+test("Save for offline states its size and stores the whole path, which outlives a deployment", async () => {
+  const folder = await mkdtemp(join(tmpdir(), "offline-"));
+  await copyApp(folder);
+  const site = await serve({ root: folder });
+  try {
+    const visit = await open(browser, `${site.url}interview/zh/`, phone);
+    const { page } = visit;
+    const save = page.locator("#save-offline");
+    const [, stated] = /离线保存（(\d+) MB）/.exec(await save.filter({ hasText: "MB" }).innerText());
+    await save.click();
+    await page.locator("#offline-status", { hasText: "都已保存" }).waitFor();
+    const sizes = await Promise.all((await cachedFiles(page)).map(async (path) => (await readFile(join(folder, path.replace(/\/$/, "/index.html")))).length));
+    const megabytes = sizes.reduce((sum, size) => sum + size) / 1e6;
+    assert.ok(Math.abs(megabytes - stated) <= 1, `${megabytes} MB, stated as ${stated}`);
+    const stops = await page.locator("a.stop").evaluateAll((all) => all.map(({ href }) => href));
+    assert.ok(stops.length > 30);
+
+    // The reader sees the new version's front page and list, and gets on a train.
+    await renewed(folder);
+    await page.goto(site.url);
+    await started(page);
+    await kept(page);
+    await page.goto(`${site.url}interview/zh/`);
+    await save.filter({ hasText: "更新离线内容" }).waitFor();
+    await kept(page);
+
+    site.down = true;
+    for (const stop of stops) {
+      await page.goto(stop);
+      await useStop(page);
+    }
+    await page.goto(`${site.url}interview/zh/#cards`);
+    await page.locator("#reveal").click();
+    assert.deepEqual(uncaught(visit), []);
+
+    site.down = false;
+    await page.goto(`${site.url}interview/zh/#path`);
+    await page.reload();
+    await save.click();
+    await page.locator("#offline-status", { hasText: "都已保存" }).waitFor();
+    await page.reload();
+    await until(page, "the earlier version is deleted", async () => (await versions(page)).length === 1);
     await visit.close();
   } finally {
     await site.close();
