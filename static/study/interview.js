@@ -127,7 +127,7 @@ function deal(deck) {
   const from = stops.find(({ id }) => id === deck) ?? stops.find(({ dataset }) => dataset.chapter === deck);
   decks.value = from?.id ?? deck;
   if (decks.selectedIndex < 0) decks.value = "";
-  find("#to-cards", HTMLAnchorElement).hash = decks.value ? `cards/${decks.value}` : "cards";
+  find("#to-cards").setAttribute("href", decks.value ? `#cards/${decks.value}` : "#cards");
   // A look at another tab does not end a round. The mistakes may have changed meanwhile.
   if (dealt === decks.value && dealt !== "mistakes" && place < round.length) return showCard(find("#cards").dataset.side === "answer" ? "answer" : "question");
 

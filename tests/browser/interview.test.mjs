@@ -158,7 +158,7 @@ async function playTries(page, stage) {
 async function playStop(page) {
   await page.frameLocator("fault-line iframe").locator("#proceed").waitFor();
   await page.locator("#to-sandbox button").tap();
-  assert.equal(await page.locator(".first:visible").count(), 0);
+  await page.locator(".first:visible").waitFor({ state: "detached" });
   return playTries(page, page.frames()[1]);
 }
 

@@ -185,6 +185,8 @@ test("an index of another version is not kept, and the caches of earlier service
   try {
     const visit = await open(browser, "about:blank", { origins: [site.origin], serviceWorkers: "allow", reducedMotion: "reduce" });
     const { page } = visit;
+    await page.goto(`${site.url}sw.js`);
+    await page.evaluate((name) => caches.open(name), `faultline ${site.url} used`);
     // As if the site were renewed between the page and the service worker's request for the index.
     const index = await readFile(join(folder, "index.html"), "utf8");
     await page.route(site.url, (route) => route.fulfill({ contentType: "text/html", body: index }), { times: 1 });
@@ -195,7 +197,6 @@ test("an index of another version is not kept, and the caches of earlier service
     assert.ok(!(await cachedFiles(page)).includes("/"));
 
     await writeFile(join(folder, "index.html"), index);
-    await page.evaluate((name) => caches.open(name), `faultline ${site.url} 0123456789abcdef`);
     await page.reload();
     await kept(page);
     await page.reload();
@@ -233,7 +234,7 @@ async function keptWithFigure(page) {
 }
 
 test("every kind of page works offline once it was opened, wherever the reader first arrived, and any other lists them", async () => {
-  const paths = ["interview/tcc/zh/", "learn/2pc/", "interview/#cards", "course/", "manual/guide/sql/", "manual/examples/consistent-hashing/"];
+  const paths = ["interview/tcc/zh/", "learn/2pc/", "interview/#cards", "course/", "manual/sql/", "manual/examples/consistent-hashing/"];
   const site = await serve();
   try {
     const visit = await open(browser, "about:blank", { ...phone, origins: [site.origin] });

@@ -49,8 +49,6 @@ use std::ops::ControlFlow;
 /// How many passages one [`Indexer::step`] adds: a few milliseconds of work in a browser.
 const STEP_PASSAGES: usize = 200;
 
-const COMPARE: [&str; 3] = ["compar", "对比", "比较"];
-
 /// The ID of a chapter's thirty-second answer on its page.
 pub const ANSWER_ANCHOR: &str = "answer";
 
@@ -240,10 +238,9 @@ impl Results<'_> {
 
     /// The subjects whose measured comparisons the query asks for: all, if it names no topic.
     pub fn comparisons(&self) -> Vec<&'static Subject> {
-        let typed = self.query.typed.to_lowercase();
         let subjects = match self.comparing.map(|stop| self.index.passages[stop].field) {
             Some(Field::Chapter(subject)) => vec![subject],
-            _ if !COMPARE.iter().any(|word| typed.contains(word)) => Vec::new(),
+            _ if !self.query.asks_to_compare() => Vec::new(),
             _ if self.query.terms.len() <= 1 => numbered().map(|(_, subject)| subject).collect(),
             _ => self.chapters.clone(),
         };

@@ -78,6 +78,11 @@ impl Query {
         self.terms.iter().enumerate().filter(|(_, term)| test(term)).map(|(position, _)| 1 << position).sum()
     }
 
+    pub fn asks_to_compare(&self) -> bool {
+        let typed = self.typed.to_lowercase();
+        ["compar", "对比", "比较"].iter().any(|word| typed.contains(word))
+    }
+
     /// The terms that make up its weight. An unknown compound is represented by its parts.
     pub(crate) fn countable(&self) -> Terms {
         self.select(|term| !(term.is_compound && term.is_missing()))

@@ -18,8 +18,10 @@ const NAMED_MIN: u32 = 70;
 
 /// The passage of a stop that compares what the query names, and the terms that name it.
 pub fn comparing(index: &Index, query: &Query) -> Option<(usize, Terms)> {
-    // Two terms with nothing between them are one name, such as TCC事务.
-    if matches!(&query.terms[..], [first, second] if query.typed == first.typed.clone() + &second.typed) {
+    // Terms with no "or" and no space between them are one name, such as TCC事务.
+    let is_one_word =
+        query.terms.iter().filter(|term| term.is_required).map(|term| &*term.typed).collect::<String>() == query.typed;
+    if is_one_word && !query.asks_to_compare() {
         return None;
     }
 

@@ -7,7 +7,7 @@ pub const STOP_WORDS: &str = "a about after an and any are as at be been between
     actually also am describe just mean much please really some tell these they those very your \
     的 了 吗 呢 吧 啊 是 在 和 与 或 及 会 有 要 不 没 被 把 我 你 它 这 那 就 都 还 也 又 能 时 后 中 性 用 对 \
     如何 怎么 怎样 怎么办 怎么样 什么 为什么 为何 哪些 是否 能否 可以 应该 保证 处理 解决 避免 防止 实现 导致 \
-    问题 优点 缺点 优缺点 原理 原因 区别 方案 机制 介绍 讲一下 一下 一个 时候 之后 以后 如果 发生 出现 面试 \
+    问题 优点 缺点 优缺点 原理 原因 区别 方案 模式 机制 介绍 讲一下 一下 一个 时候 之后 以后 如果 发生 出现 面试 \
     哪 哪个 哪里 哪种 哪几种 几种 啥 为啥 咋 咋办 干嘛 还是 到底 真的 分别 一般 常见 常用 比 好 做 该 叫 里 \
     我们 你们 请问 说说 谈谈 聊聊 讲讲 理解 意思 进行 搞 弄 咋整 特别 非常 很 有个 一台";
 
