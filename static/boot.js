@@ -27,7 +27,15 @@
   // The header of a static page leads here, to a section and in its language. Shared links must not inherit its query.
   const [query, sought, isChinese] = /^[?](search|topics|incidents)?&?(zh)?$/.exec(location.search) ?? [];
   if (query) history.replaceState(history.state, "", location.pathname + location.hash);
-  if (isChinese) root.dataset.language = language = "zh";
+  if (isChinese) {
+    root.dataset.language = language = "zh";
+    try {
+      // The query is gone when the reader comes back to this page.
+      if (self === top) localStorage.setItem("faultline.language", "zh-Hans");
+    } catch {
+      // It lasts until the page is left.
+    }
+  }
   root.lang = /^zh/.test(language) ? "zh-Hans" : "en";
   // The first frame that stands in the page is not that of any other address. The front page has two.
   const front = /^#?(1\/)?$/;

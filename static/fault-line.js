@@ -16,7 +16,7 @@
 :host([composed]){background:none}
 iframe{position:absolute;inset:0;width:100%;height:100%;border:0;opacity:0}
 button{position:absolute;z-index:1;left:12px;bottom:6px;height:40px;padding:0 24px;font:600 15px system-ui;cursor:pointer;border:0;border-radius:24px;background:CanvasText;color:Canvas}
-p{position:absolute;z-index:2;left:50%;top:min(40%,180px);translate:-50% -50%;width:max-content;max-width:80%;margin:0;padding:10px 16px;border-radius:12px;font:15px/1.4 system-ui;text-align:center;background:CanvasText;color:Canvas;animation:late .5s step-end}
+p{position:absolute;left:50%;top:min(40%,180px);translate:-50% -50%;width:max-content;max-width:80%;margin:0;padding:10px 16px;border-radius:12px;font:15px/1.4 system-ui;text-align:center;background:CanvasText;color:Canvas;animation:late .5s step-end}
 p:empty{display:none}
 p button{position:static;display:block;margin:8px auto 0;background:Canvas;color:CanvasText}
 @keyframes late{0%{opacity:0}}

@@ -119,6 +119,9 @@ const pagesIn = async (name) => (await (await caches.open(name)).keys()).map(({ 
 async function savedPages(address, status) {
   const say = (english, chinese) => (address.endsWith("/zh/") ? chinese : english);
   const addresses = [...new Set((await Promise.all((await versions()).map(pagesIn))).flat())].sort();
+  // The reader's language comes first, and a list before its pages.
+  const rank = (saved) => (saved.endsWith("/zh/") === address.endsWith("/zh/") ? 0 : 100) + saved.split("/").length;
+  addresses.sort((one, other) => rank(one) - rank(other));
   const items = await Promise.all(addresses.map(async (saved) => {
     // The title is markup already.
     const title = /<title>([^<]*)/.exec(await (await kept(saved)).text())?.[1].replace(/ · Faultline$/, "");

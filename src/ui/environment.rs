@@ -19,6 +19,7 @@
 use super::views::Breakpoint;
 use faultline_scenario::link::Picture;
 use faultline_state::Theme;
+use faultline_state::live::words::STOP_FRAME;
 use faultline_text::Language;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, HashChangeEvent, HtmlElement, Performance, Storage, Url, Window};
@@ -47,6 +48,11 @@ pub fn now_ms() -> f64 {
 pub fn is_framed() -> bool {
     let own = window();
     own.parent().ok().flatten().is_some_and(|parent| parent != own)
+}
+
+/// Whether that iframe's host is a stop of the interview path, which has the title and knows the next question.
+pub fn is_at_stop() -> bool {
+    is_framed() && window().name().is_ok_and(|name| name == STOP_FRAME)
 }
 
 /// The fragment at the time of a `hashchange`. The app may have overwritten it since.

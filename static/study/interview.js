@@ -51,10 +51,10 @@ function asMistake(card) {
 /** @param {HTMLElement} stop */
 const isRead = ({ id }) => isNoted(`stop/${id}`) || isNoted(`read/${id}`);
 
-/** The first unread stop after the one that was opened last, or else the first of all. */
+/** The first unread stop after the latest that was read in order, or else the first of all. A detour from a search does not count. */
 function nextUnread() {
-  const last = readWords().findLast((word) => word.startsWith("stop/"));
-  const later = stops.slice(stops.findIndex(({ id }) => `stop/${id}` === last) + 1);
+  const opened = readWords().map((word) => stops.findIndex(({ id }) => `stop/${id}` === word));
+  const later = stops.slice(opened.findLast((index) => index > 0 && isRead(stops[index - 1])) ?? 0);
   return [...later, ...stops].find((stop) => !isRead(stop));
 }
 
@@ -199,7 +199,8 @@ function route() {
   const sought = stops.find(({ id }) => view === "path" && id === deck);
   if (!sought) return;
   scrollToTopOf(sought);
-  history.replaceState(null, "", "#path");
+  // A page that is still loading would scroll to any fragment.
+  history.replaceState(null, "", location.pathname);
 }
 
 find("#backup").append(backupForm(showProgress));

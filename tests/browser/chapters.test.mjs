@@ -133,7 +133,7 @@ for (const [stage, english, chinese] of [
       await page.goto(site.url);
       await page.locator("#search").tap();
       await page.keyboard.type(typed);
-      await page.waitForFunction((to) => document.querySelector(".contents a.to-chapter:not(.question-found)")?.href === to, reached);
+      await page.waitForFunction((to) => document.querySelector(".contents a.to-chapter:not(.question-found)")?.href === `${to}#answer`, reached);
       await visit.close();
     }
   });
@@ -144,9 +144,9 @@ test("the ring starts with one point for each server, and moves the keys that it
   const { page } = visit;
   const ring = frame(page, "calm").locator("[data-panel=ring]");
   await drawn(page, "calm");
-  await ring.getByText("Provider 1: 12 keys").waitFor();
-  assert.deepEqual((await ring.getByText(/^P\d$/).allTextContents()).sort(), ["P1", "P2", "P3"]);
-  for (const shown of ["key 9 → Provider 1", "Provider 1: 12 keys", "4 of 12", "0 of 12"]) {
+  await ring.getByText("84%").waitFor();
+  assert.deepEqual([...new Set(await ring.getByText(/^P\d$/).allTextContents())].sort(), ["P1", "P2", "P3"]);
+  for (const shown of ["3 servers", "84%", "4 of 12", "0 of 12"]) {
     await page.locator("#calm [data-next]").tap();
     await drawn(page, "calm");
     await ring.getByText(shown).waitFor();

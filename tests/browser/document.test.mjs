@@ -124,6 +124,9 @@ test("only a change that matters to the reader has a sentence, and its settings 
 test("the menu has the site's pages and the theme", () =>
   visiting("1/redis-lock-pause", laptop, async (page) => {
     await page.locator(".site-menu summary").click();
+    await page.keyboard.press("Escape");
+    await page.locator(".site-menu:not([open])").waitFor();
+    await page.locator(".site-menu summary").click();
     await page.locator("#theme").click();
     await page.locator(":root[data-theme=light]").waitFor();
     await page.getByRole("link", { name: "Check SQL" }).click();

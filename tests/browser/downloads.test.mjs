@@ -22,7 +22,7 @@ async function quiet(site, page) {
     if (!page.url().startsWith(site.url)) continue;
     await until(page, "the service worker has cached what was used", async () => {
       const cached = await cachedFiles(page);
-      return cached.includes("/") && site.requests.every(({ path }) => !path.endsWith(".wasm") || cached.includes(path));
+      return cached.includes(new URL(page.url()).pathname) && site.requests.every(({ path }) => !path.endsWith(".wasm") || cached.includes(path));
     });
   }
 }

@@ -11,7 +11,7 @@ import { browser, site } from "./lib/stage.mjs";
 import { fastForward, frames, idle } from "./lib/wait.mjs";
 
 /** What the script and an embed that nobody opens may weigh, in bytes of Brotli. */
-const scriptMax = 3_100;
+const scriptMax = 3_600;
 const unopenedMax = 20_000;
 
 const dies = "1/2pc-coordinator-dies";

@@ -54,6 +54,8 @@ test("a released address opens its stop, which counts as read, and whose chapter
     await page.waitForURL(/interview\/queryable-operation\/$/);
     await page.locator(".position a").tap();
     await page.getByText(/^2 of \d+ read$/).waitFor();
+    await page.waitForLoadState();
+    assert.ok(Math.abs((await page.locator("#queryable-operation").boundingBox()).y) < 2);
 
     await page.goto(`${site.url}learn/base/`);
     await page.getByRole("link", { name: "Next chapter" }).waitFor();
@@ -303,7 +305,7 @@ test("a double tap grades no card, a grade can be undone, and a deck survives a 
 
 test("the front page and the list continue at the next unread stop", async () => {
   await studying("interview/3pc/", async (page) => {
-    await page.goto(`${site.url}interview/2pc/`);
+    for (const id of ["2pc", "raft"]) await page.goto(`${site.url}interview/${id}/`);
     await page.goto(`${site.url}interview/`);
     await page.getByRole("link", { name: "Continue: 6 TCC" }).waitFor();
     await page.goto(site.url);
@@ -321,5 +323,8 @@ test("a Chinese stop's search stays Chinese in an English browser, and a result 
     assert.equal(await opened.locator("summary").innerText(), "延迟双删的延迟时间应设为多久？");
     const { y } = await opened.boundingBox();
     assert.ok(y >= -1 && y < 600, `the answer is at ${y}`);
+    await page.goBack();
+    await page.reload();
+    await page.locator("html[lang=zh-Hans] #search").waitFor();
   }, phone);
 });

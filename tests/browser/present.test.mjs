@@ -200,3 +200,35 @@ test("a finger turns the pages on a phone that cannot give all of its screen", a
   visit.assertQuiet();
   await visit.close();
 });
+
+test("a reload returns a talk to its scene", async () => {
+  const visit = await open(browser, `${site.url}#1/talk?scene=2pc-all-yes&scene=3pc-all-yes`);
+  const { page } = visit;
+  await sentences(page, "ArrowRight", async () => /third round/.test(await told(page)));
+  await address(page, /&slide=2$/);
+  await page.reload();
+  assert.match(await told(page), /third round/);
+  await visit.close();
+});
+
+test("a slide of an untouched sandbox has nothing that the sandbox has played by itself", async () => {
+  const visit = await laboratory(browser, site, "1/2pc-sandbox", { ...granted, picture: null, reducedMotion: "no-preference" });
+  const { page } = visit;
+  await page.locator(".live-guide.is-result").waitFor();
+  await unfold(page);
+  await page.locator("#open-talk").click();
+  await page.locator("#add-run").click();
+  const drafts = () => Object.values(localStorage).find((value) => value.includes("scene=2pc-sandbox"));
+  assert.doesNotMatch(await (await page.waitForFunction(drafts)).jsonValue(), /place-order/);
+  await visit.close();
+});
+
+test("a presentation whose style sheet fails says so, and can retry", async () => {
+  const visit = await open(browser, "about:blank", { origins: [site.origin] });
+  const { page } = visit;
+  await page.route("**/presenting.css", (route) => route.fulfill({ status: 503 }), { times: 1 });
+  await page.goto(`${site.url}#1/talk?scene=2pc-all-yes`);
+  await page.locator("#unavailable").getByRole("button", { name: "Retry" }).click();
+  await page.waitForFunction(() => document.querySelector("link[href$='presenting.css']").sheet?.cssRules.length > 0);
+  await visit.close();
+});

@@ -60,9 +60,9 @@ test("a key walks to its owner: on pointing, by the keys, and told as it is draw
     const before = told.filter((text) => text.includes("previously on Provider 2"));
     assert.equal(before.length, (await moved(page)).keys, "keys that moved say where they were");
 
-    // Each moved key is a filled dot, here and next to the messages.
-    assert.equal(await page.locator(".ring .dot.moved").count(), before.length);
-    assert.equal(await page.locator("#flow .inset rect.asks").count(), before.length);
+    // Each moved key is filled, as is the one that is looked up, here and next to the messages.
+    assert.equal(await page.locator(".ring .circle rect.asks").count(), before.length + 1);
+    assert.equal(await page.locator("#flow .inset rect.asks").count(), before.length + 1);
     assert.match(await page.locator("#flow .paper").getAttribute("aria-description"), new RegExp(`^${before.length} of 12 keys`));
 
     const box = await page.locator(".ring .circle").boundingBox();

@@ -172,6 +172,8 @@ fn after_an_edit_of_the_run_a_changed_or_missing_row_is_listed() {
     let calm = edited(&run(&format!("{CHARGED_TWICE}&faults=none")), edits);
     assert!(matches!(reasons(&calm)[..], [Reason::Changed(_), Reason::Missing]), "the first attempt gets its response");
     assert!(calm.outline().unapplied[1].sentence().en.contains("“Ours” on `c sends pay to s2`"));
+    let on_page = [0, 1].map(|index| calm.outline().unapplied[index].sentence_in(&calm).en);
+    assert!(on_page[0].contains("on the row “") && on_page[1].contains("on a row that is not shown"), "{on_page:?}");
 }
 
 #[test]

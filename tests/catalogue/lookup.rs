@@ -195,6 +195,7 @@ fn a_question_of_the_interview_path_finds_its_stop() {
         ("why split a monolith into microservices", "splitting"),
         ("刚性事务和柔性事务的区别", "flexible-transactions"),
         ("RedLock 为什么有争议", "redlock"),
+        ("缓存和数据库怎么保持一致", "cache-consistency"),
     ] {
         assert_eq!(
             LOOKUP.search(query).questions(language_of(query)).first().and_then(|it| it.stop),

@@ -310,3 +310,10 @@ fn an_old_link_has_its_read_replicas() {
     let old = design("on=split,copies&copies=4&order-copies=1&patience=5");
     assert_eq!(old.to_string(), "1/shop?on=split,replicas&timeout=5&replicas=4&order-replicas=1");
 }
+
+#[test]
+fn only_a_saturated_tier_is_at_100_percent() {
+    let usage = study(&design("load=1000")).strained_tier().copied().unwrap();
+    let percent = |offered| faultline_shop::Usage { capacity: 1_000, offered: [offered, 0, 0, 0], ..usage }.percent();
+    assert_eq!([998, 1_000, 1_002].map(percent), [99, 100, 101]);
+}

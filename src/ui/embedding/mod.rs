@@ -23,7 +23,6 @@ use faultline_scenario::link::Range;
 use faultline_scenario::run::PropertyVerdict;
 use faultline_state::Route;
 use faultline_state::embedding::{Order, has_played};
-use faultline_state::live::words::STOP_FRAME;
 use faultline_state::shared::Shared;
 use faultline_state::{Action, State, address, verdict};
 use gloo::events::EventListener;
@@ -82,11 +81,6 @@ pub fn sync(embedding: &RefCell<Option<Embedding>>, app: &AppContext) {
         let play = move || dispatcher.emit(Action::Obey(Rc::new(Order::Play(Range::default()))));
         embedding.restart = Some(Timeout::new(LOOP_PAUSE_MS, play));
     }
-}
-
-/// Whether the host is a stop of the interview path, which has the title and knows the next question.
-pub fn is_at_stop() -> bool {
-    is_framed() && window().name().is_ok_and(|name| name == STOP_FRAME)
 }
 
 /// Asks the stop to go on to the next question. It is a page of this site.

@@ -1,7 +1,7 @@
 //! Keeps the place in a try for as long as the tab is open, so that it survives a reload.
 
 use crate::ui::context::AppContext;
-use crate::ui::{embedding, environment};
+use crate::ui::environment;
 use faultline_state::Route;
 use faultline_state::live::{Bookmark, Playback};
 use web_sys::Storage;
@@ -9,7 +9,7 @@ use web_sys::Storage;
 /// The front page always opens with its demo, and a post's figure as its author has left it.
 fn storage(app: &AppContext) -> Option<Storage> {
     let is_own_page = app.state.route == Route::Scenario && app.state.stage.is_none() && !environment::is_framed();
-    if is_own_page || embedding::is_at_stop() { environment::window().session_storage().ok().flatten() } else { None }
+    if is_own_page || environment::is_at_stop() { environment::window().session_storage().ok().flatten() } else { None }
 }
 
 pub(super) fn keep(app: &AppContext, playback: &Playback) {

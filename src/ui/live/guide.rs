@@ -113,7 +113,7 @@ fn main_button(parts: &Parts, index: usize, stop: Option<&Stop>) -> (Html, bool)
 /// Where the last try leads. An embed in a post stays with the post's topic.
 fn way_on(app: &AppContext) -> Option<Html> {
     if app.state.frame.embedded {
-        if !embedding::is_at_stop() {
+        if !environment::is_at_stop() {
             return None;
         }
         let name = app.text(&words::next_try(&words::NEXT_QUESTION));

@@ -1,6 +1,6 @@
 //! Watching how much of an element is on screen. It works from inside an iframe too.
 
-use crate::ui::{embedding, environment};
+use crate::ui::environment;
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Element, IntersectionObserver, IntersectionObserverEntry, IntersectionObserverInit};
@@ -31,7 +31,7 @@ impl VisibilityListener {
             on_change.emit(visibility(&entries.at(-1).unchecked_into()));
         });
         let options = IntersectionObserverInit::new();
-        if embedding::is_at_stop() {
+        if environment::is_at_stop() {
             let shares = (0..=THRESHOLDS).map(|step| JsValue::from(f64::from(step) / f64::from(THRESHOLDS)));
             options.set_threshold(&shares.collect::<js_sys::Array>());
         }
@@ -58,7 +58,7 @@ fn visibility(entry: &IntersectionObserverEntry) -> Visibility {
 
 /// The height of the stop's window. A page of another origin does not tell it.
 fn stop_window_px() -> Option<f64> {
-    let stop = environment::window().parent().ok().flatten().filter(|_| embedding::is_at_stop())?;
+    let stop = environment::window().parent().ok().flatten().filter(|_| environment::is_at_stop())?;
     stop.inner_height().ok()?.as_f64()
 }
 

@@ -80,7 +80,7 @@ impl Query {
 
     pub fn asks_to_compare(&self) -> bool {
         let typed = self.typed.to_lowercase();
-        ["compar", "对比", "比较"].iter().any(|word| typed.contains(word))
+        ["compar", " vs", "对比", "比较"].iter().any(|word| typed.contains(word))
     }
 
     /// The terms that make up its weight. An unknown compound is represented by its parts.

@@ -68,8 +68,13 @@ fn naming_two<'a>(
 /// Adds the stop of the chapter that the query names, before the `questions`, or else that of its best chapter after them.
 pub fn add_topic(questions: &mut Vec<usize>, chapters: &[Ranked], index: &Index) {
     let named = chapters.iter().rev().filter(|it| it.title_share >= NAMED_MIN).max_by_key(|it| it.title_share);
-    let Some(stop) = named.or(chapters.first()).and_then(|topic| of_subject(index, topic.subject)) else { return };
-    if named.is_some() {
+    let Some(topic) = named.or(chapters.first()) else { return };
+    let Some(stop) = of_subject(index, topic.subject) else { return };
+
+    // Another topic's stop can be worded alike: "How do you keep X and the database consistent?"
+    let outranks =
+        topic.is_about_query && questions.first().is_some_and(|first| index.passages[*first].repeats_chapter());
+    if named.is_some() || outranks {
         questions.retain(|it| *it != stop);
         questions.insert(0, stop);
     }

@@ -4,7 +4,7 @@ use super::header::figure_notice;
 use super::stage;
 use crate::ui::context::AppContext;
 use crate::ui::deferred::{Content, Deferred};
-use crate::ui::embedding;
+use crate::ui::environment;
 use crate::ui::page::subjects::chapter;
 use crate::ui::player::picture_switch::picture_switch;
 use faultline_index::subjects::subject_of;
@@ -33,7 +33,7 @@ pub(super) fn screen(app: &AppContext) -> Html {
 
 fn header(app: &AppContext) -> Html {
     let player = &app.state.player;
-    if player.is_live() && embedding::is_at_stop() {
+    if player.is_live() && environment::is_at_stop() {
         return Html::default();
     }
 
