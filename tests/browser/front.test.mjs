@@ -109,7 +109,7 @@ test("a search shows the chapter with its answer above the scenarios", async () 
   const { page } = visit;
   await page.locator("#search").fill("重复消费");
   const card = page.locator(".contents > div > :first-child.to-chapter");
-  assert.match(await card.getAttribute("href"), /learn\/consumer-offsets\/zh\/$/);
+  assert.match(await card.getAttribute("href"), /learn\/consumer-offsets\/zh\/#answer$/);
   assert.equal(await card.locator("b mark").innerText(), "重复消费");
   assert.match(await card.locator(".short-answer").innerText(), /幂等/);
   await page.locator("#search").fill("聚簇索引 原理");
@@ -241,7 +241,7 @@ test("Back returns to the query and its results, from a scenario and from a chap
   const visit = await laboratory(browser, site, "", phone);
   const { page } = visit;
   await page.locator("#search").fill("加权随机");
-  for (const [result, opened] of [[".entry", "#scrubber"], [".to-chapter", "#calm"]]) {
+  for (const [result, opened] of [[".entry", "#scrubber"], [".to-chapter:not(.question-found)", "#answer"]]) {
     await page.locator(result).first().tap();
     await page.locator(".front").waitFor({ state: "detached" });
     await page.locator(opened).waitFor();

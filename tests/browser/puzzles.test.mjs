@@ -84,8 +84,8 @@ test("on the narrowest phone, the menu's common faults and then every card are i
     const run = await tapLabel(page, /^put$/);
     const items = ["Crash, restart after 1 s", "Crash", "Pause for 10 s", "Isolate (partition)", "More faults…"];
     assert.deepEqual(await run.getByRole("menuitem").allInnerTexts(), items);
-    await run.locator(".when select").selectOption({ label: "just before it receives “add response” from db" });
-    await run.locator(".said", { hasText: "Crash consumer just before it receives" }).waitFor();
+    await run.locator(".when select").selectOption({ label: "just before it receives “add response” from PostgreSQL" });
+    await run.locator(".said", { hasText: "Crash Consumer just before it receives" }).waitFor();
     await run.getByRole("menuitem", { name: "Crash, restart" }).tap();
     await run.locator("#restore").waitFor();
     const overflow = (parts) => parts.filter((part) => part.getBoundingClientRect().right > innerWidth).length;

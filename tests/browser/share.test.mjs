@@ -269,7 +269,7 @@ test("a plain frame is offered too", async () => {
   const visit = await laboratory(browser, site, dies, granted);
   await share(visit.page, "frame");
   const snippet = await copied(visit.page);
-  assert.match(snippet, /^<iframe title="[^"]+" loading="lazy" width="100%" height="\d{3}" src="[^"]*embed=1[^"]*"><\/iframe>$/m);
+  assert.match(snippet, /^<iframe title="[^"]+" loading="lazy" width="100%" height="\d{3}" frameborder="0" src="[^"]*embed=1[^"]*"><\/iframe>$/m);
   visit.assertQuiet();
   await visit.close();
 });

@@ -313,7 +313,7 @@ fn an_old_link_has_its_read_replicas() {
 
 #[test]
 fn only_a_saturated_tier_is_at_100_percent() {
-    let usage = study(&design("load=1000")).strained_tier().copied().unwrap();
-    let percent = |offered| faultline_shop::Usage { capacity: 1_000, offered: [offered, 0, 0, 0], ..usage }.percent();
+    let usage = outcome(&design("load=100")).tiers[0];
+    let percent = |offered| Usage { capacity: 1_000, offered: [offered, 0, 0, 0], ..usage }.percent();
     assert_eq!([998, 1_000, 1_002].map(percent), [99, 100, 101]);
 }

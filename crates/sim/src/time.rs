@@ -303,9 +303,6 @@ mod tests {
     #[test]
     fn an_invalid_time_is_a_standard_error() {
         let error: Box<dyn std::error::Error + Send + Sync> = "soon".parse::<Span>().unwrap_err().into();
-        assert_eq!(
-            error.to_string(),
-            "expected a time such as 250us, 12ms or 1.5s, in whole microseconds up to 1000000s"
-        );
+        assert_eq!(error.to_string(), "Use a number with a unit, such as 250us, 12ms or 1.5s");
     }
 }

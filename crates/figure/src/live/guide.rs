@@ -18,6 +18,8 @@ use std::sync::Arc;
 const NOT_AS_RECORDED: Text =
     Text::new("This try no longer ends as it was recorded.", "这个实验的结果已与录制时不同。");
 
+const PARTITION: Text = Text::new("Partition", "网络分区");
+
 /// A try in progress.
 #[derive(Clone)]
 pub struct Guide {
@@ -191,10 +193,7 @@ impl Guide {
             }
             Deed::Partition(ids) => {
                 let side: Vec<_> = ids.iter().filter_map(|id| run.topology.named(id)).collect();
-                return Some(Choice {
-                    name: Text::new("Partition", "网络分区"),
-                    input: Some(Input::partition(run, &side)?),
-                });
+                return Some(Choice { name: PARTITION, input: Some(Input::partition(run, &side)?) });
             }
             Deed::Do(text) => {
                 let fault = operation(run, text)?;
@@ -202,11 +201,18 @@ impl Guide {
             }
             Deed::Inject(text) => {
                 let fault = Notation::new(run.scenario.protocol, &run.topology).fault(text).ok()?;
-                (Words::new(run.scenario.protocol, &run.topology).fault(&fault), fault)
+                // A sandbox's sentence says the rest, and its button has room for only a few words.
+                let name = match (&fault, self.composition.has_own_tries()) {
+                    (Fault::Crash { node, .. }, false) => crash(&run.topology.display_name(*node)),
+                    (Fault::Partition { .. }, false) => PARTITION,
+                    (Fault::ClockJump { .. }, false) => Text::new("Set the clock", "调整时钟"),
+                    _ => Words::new(run.scenario.protocol, &run.topology).fault(&fault),
+                };
+                (name, fault)
             }
             Deed::Crash(id) => {
                 let (node, name) = named_node(run, id)?;
-                (say!("Crash {name}", "让{name:#}宕机"), Fault::Crash { node, injection_point: NOW })
+                (crash(&name), Fault::Crash { node, injection_point: NOW })
             }
             Deed::Restart(id) => {
                 let (node, name) = named_node(run, id)?;
@@ -249,6 +255,10 @@ impl Guide {
 pub(crate) fn halfway(run: &ShownRun, message: &Message) -> Instant {
     let sent = run.trace.steps[message.sent as usize].at;
     sent + Span::micros(message.due.since(sent).as_micros() / 2)
+}
+
+fn crash(name: &Text) -> Text {
+    say!("Crash {name}", "让{name:#}宕机")
 }
 
 /// What the protocol calls an operation.
