@@ -196,7 +196,7 @@ async function sandboxOf(page) {
 async function doubleTap(locator) {
   await locator.tap({ trial: true });
   const { x, y } = await centreOf(locator);
-  await locator.page().mouse.dblclick(x, y, { delay: 30 });
+  await locator.page().mouse.dblclick(x, y);
 }
 
 test("on a small phone a try plays only with its picture, its sentence and its main button in view", async () => {

@@ -3,10 +3,11 @@
 import { test } from "node:test";
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
+import { axe } from "./lib/axe.mjs";
 import { chunkFiles } from "./lib/chunks.mjs";
 import { faultline } from "./lib/command.mjs";
 import { address, apply, copied, press, question, section, share, unfold } from "./lib/laboratory.mjs";
-import { edit, exampleLink } from "./lib/program.mjs";
+import { edit, editor, exampleLink, text } from "./lib/program.mjs";
 import { answered, found, visiting } from "./lib/search.mjs";
 
 const desk = { viewport: { width: 1440, height: 900 }, permissions: ["clipboard-read", "clipboard-write"] };
@@ -136,5 +137,31 @@ test("a link without a program shows its run before the language has loaded", as
     await page.goto(`${front.url().split("#")[0]}#1/2pc?crash=c@12ms`);
     await page.locator("#flow [data-written]").waitFor();
     assert.match(await question(page).innerText(), /commit/i);
+  }, desk);
+});
+
+test("a pasted Mermaid diagram becomes a program, a counterexample and a figure with three tries", async () => {
+  const diagram = "sequenceDiagram\n  Shop->>Bank: charge $30\n  Bank-->>Shop: paid\n  destroy Bank\n";
+  await visiting("1/own", async (page) => {
+    await editor(page).click();
+    await page.keyboard.press("ControlOrMeta+a");
+    await editor(page).evaluate((content, pasted) => {
+      const clipboardData = new DataTransfer();
+      clipboardData.setData("text/plain", pasted);
+      content.dispatchEvent(new ClipboardEvent("paste", { clipboardData, bubbles: true, cancelable: true }));
+    }, diagram);
+    await page.locator(".program-diagram", { hasText: "models only the diagram" }).waitFor();
+    assert.equal(await page.locator("#unconverted").innerText(), "Line 4 is not converted: destroy Bank");
+    assert.match(await text(page), /def charge_30\(self\): {2}# label: charge \$30/);
+    const { violations } = await axe(page).include(".program-pane").analyze();
+    assert.deepEqual(violations.map(({ id }) => id), []);
+
+    await page.locator("#step-twice").selectOption("1");
+    await page.locator("#search-diagram").click();
+    await found(page);
+    await page.locator("#make-figure").click();
+    await page.locator("#record-try").waitFor();
+    for (const name of ["See it work", "Break it", "Fix it"]) await page.getByRole("button", { name }).first().waitFor();
+    await address(page, /figure\.edits=3\./);
   }, desk);
 });

@@ -250,6 +250,10 @@ fn the_examples_in_the_reference_parse() {
                 assert_eq!(talk.to_string(), text, "the reference shows canonical forms");
                 continue;
             }
+            _ if key == talk::SLIDE => {
+                Talk::read(&format!("1/{}?scene=2pc&{quoted}", talk::NAME), KNOWN).expect(quoted);
+                continue;
+            }
             _ if quoted.contains("1/2pc") => quoted.trim_matches(|c| c == '\'' || c == '\n').to_owned(),
             _ if !key.is_empty() && !key.contains([' ', '\n']) => format!("1/2pc?{quoted}"),
             _ => continue,

@@ -72,8 +72,7 @@ pub fn add_topic(questions: &mut Vec<usize>, chapters: &[Ranked], index: &Index)
     let Some(stop) = of_subject(index, topic.subject) else { return };
 
     // Another topic's stop can be worded alike: "How do you keep X and the database consistent?"
-    let outranks =
-        topic.is_about_query && questions.first().is_some_and(|first| index.passages[*first].repeats_chapter());
+    let outranks = questions.first().is_some_and(|first| index.passages[*first].repeats_chapter());
     if named.is_some() || outranks {
         questions.retain(|it| *it != stop);
         questions.insert(0, stop);
