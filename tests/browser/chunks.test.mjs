@@ -118,7 +118,11 @@ test("a query on the front page waits for the whole catalogue", () =>
 test("the front page's tries, and an embed's playback, need no further chunk", async () => {
   const chunksOf = ({ requests }) => requests.filter((request) => /_\d+\.wasm$/.test(request));
   await visiting("", async (page, visit) => {
-    for (const id of ["proceed", "proceed", "try-2"]) await page.locator(`#${id}`).click();
+    for (const id of ["proceed", "proceed", "try-2"]) {
+      // A click that is retried scrolls, and the pointer would come to rest on a link.
+      await page.locator(".live-shield").waitFor({ state: "hidden" });
+      await page.locator(`#${id}`).click();
+    }
     await page.locator("#try-2[aria-current]").waitFor();
     assert.deepEqual(chunksOf(visit), []);
   });

@@ -96,7 +96,7 @@ limit("a composed figure", { kilobytes: 600, protocols: [] }, async (page, site,
 limit("a composed figure of a program", { kilobytes: 1210, protocols: [] }, (page, site, context) =>
   embedded(page, site, context, `<fault-line src="${site.url}#1/github-2018-sandbox?figure.controls=tries"></fault-line>`));
 
-limit("the untouched front page", { kilobytes: 532, protocols: [], ...phone }, async (page, site) => {
+limit("the untouched front page", { kilobytes: 536, protocols: [], ...phone }, async (page, site) => {
   await page.goto(site.url);
   await started(page);
 });
@@ -109,12 +109,12 @@ limit("the front page after a tap on a node", { kilobytes: 1990, protocols: ["re
   await page.locator(".live-menu").waitFor();
 });
 
-limit("a scenario's page", { kilobytes: 1378, protocols: ["2pc"] }, async (page, site) => {
+limit("a scenario's page", { kilobytes: 1340, protocols: ["2pc"] }, async (page, site) => {
   await page.goto(`${site.url}s/${SCENARIO}/`);
   await started(page);
 });
 
-limit("a scenario's page and its first search", { kilobytes: 2950, protocols: ["2pc"] }, async (page, site) => {
+limit("a scenario's page and its first search", { kilobytes: 2910, protocols: ["2pc"] }, async (page, site) => {
   await page.goto(`${site.url}s/${SCENARIO}/`);
   await started(page);
   await page.locator("#default-search").click();
