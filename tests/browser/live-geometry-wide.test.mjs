@@ -1,7 +1,6 @@
-// The sandboxes on a large phone on its side, in a post and on a laptop.
+// The sandboxes in a post and on a laptop.
 
 import { testEveryTry } from "./lib/legibility.mjs";
 
-testEveryTry({ viewport: { width: 844, height: 390 }, hasTouch: true });
 testEveryTry({ viewport: { width: 680, height: 768 } });
 testEveryTry({ viewport: { width: 1366, height: 768 } });

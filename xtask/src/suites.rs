@@ -93,6 +93,7 @@ pub const AREAS: &[Area] = &[
         tests: Tests::Browser(&[
             "charts",
             "live-geometry",
+            "live-geometry-sideways",
             "live-geometry-wide",
             "logs",
             "look",
