@@ -41,7 +41,7 @@ test("the question and its answer stay when a setting changes", () =>
 
 test("a setting without effect is disabled, and a choice that is refused or undone is reset", () =>
   visiting("1/idempotent-request?on-timeout=query-retry&view=parameters", async (page) => {
-    const way = page.locator("#parameter-way");
+    const way = page.locator("#parameter-strategy");
     assert.ok(await page.locator("#parameter-lease").isDisabled());
     await way.selectOption("memory");
     await page.locator(".notice").waitFor();

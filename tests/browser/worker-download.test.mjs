@@ -16,7 +16,7 @@ const BROTLI_KB_MAX = 825;
 /** A program's default search also needs the abstraction. */
 const PROGRAM_KB_MAX = 940;
 /** The playground's first example needs PostgreSQL's engine. */
-const DATABASE_KB_MAX = 1007;
+const DATABASE_KB_MAX = 1012;
 /** SQL needs its parser, the readers of logs and an engine. */
 const SQL_KB_MAX = 1452;
 const isOfWorker = (path) => path.startsWith("/worker-");

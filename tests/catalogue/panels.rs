@@ -91,7 +91,8 @@ fn defects(run: &ShownRun) -> Vec<String> {
                 defect(format!("the panel is at {room:?}"));
             }
             let texts = texts(&svg);
-            if texts.len() < 2 {
+            let is_free_lock = texts.iter().any(|(words, _)| ["The lock is free", "锁空闲"].contains(&words.as_str()));
+            if texts.len() < 2 && !is_free_lock {
                 defect(format!("only {texts:?}"));
             }
             for (index, (words, area)) in texts.iter().enumerate() {

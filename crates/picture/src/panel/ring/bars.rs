@@ -12,6 +12,8 @@ use faultline_text::{Text, say};
 pub(super) const PITCH_PX: f64 = 2.0 * DISC_PX + 2.0;
 pub(super) const LABEL_PX: f64 = 20.0;
 const SHARE_PX: f64 = 46.0;
+/// In narrower rows the shares would overlap, so the bars speak for themselves.
+const WORDED_PITCH_PX_MIN: f64 = 13.0;
 /// A bar of this many fair shares fills its row, so that the mark stays in place while the bars change.
 const FAIR_SHARES: f64 = 2.2;
 
@@ -61,7 +63,11 @@ impl Bars {
 
             canvas.description.push(canvas.name(owner.node).in_language(canvas.language).to_owned());
             let words = words::absence(owner).unwrap_or_else(|| words::percent(share(index)));
-            canvas.say(Style { class: "name end", ..Style::NAME }, (right, y + 4.5), &words, SHARE_PX - 2.0);
+            if self.pitch >= WORDED_PITCH_PX_MIN {
+                canvas.say(Style { class: "name end", ..Style::NAME }, (right, y + 4.5), &words, SHARE_PX - 2.0);
+            } else {
+                canvas.description.push(words.in_language(canvas.language).to_owned());
+            }
         }
         svg::path(&mut canvas.svg, "fair", marks);
 
