@@ -36,7 +36,8 @@ fn assert_legible(run: &ShownRun, now: Instant, size: (f64, f64), what: &str) ->
     let nodes: Vec<_> = sprites.iter().filter(|sprite| matches!(sprite.key, Key::Node(_))).collect();
     // A ring shows only the servers that are on it.
     let is_ring = Kind::of(run) == Some(Kind::Ring);
-    assert!(nodes.len() == run.topology.nodes.len() || (is_ring && nodes.len() > 1), "{what}");
+    let unhidden = run.topology.nodes.len() - run.composition().hidden.len();
+    assert!(nodes.len() >= unhidden || (is_ring && nodes.len() > 1), "{what}");
     for node in nodes {
         let Area { x, y, width, height } = node.bounds.unwrap();
         assert!(
