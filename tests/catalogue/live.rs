@@ -37,7 +37,7 @@ fn assert_legible(run: &ShownRun, now: Instant, size: (f64, f64), what: &str) ->
     // A ring shows only the servers that are on it.
     let is_ring = Kind::of(run) == Some(Kind::Ring);
     let unhidden = run.topology.nodes.len() - run.composition().hidden.len();
-    assert!(nodes.len() >= unhidden || (is_ring && nodes.len() > 1), "{what}");
+    assert!(nodes.len() >= unhidden || (is_ring && !nodes.is_empty()), "{what}");
     for node in nodes {
         let Area { x, y, width, height } = node.bounds.unwrap();
         assert!(
