@@ -19,7 +19,7 @@ const OWN_KEYS: [&str; 5] = ["title", "hint", "subjects", "about", "run"];
 
 pub fn compile(root: Node, compiler: &mut Compiler) -> Result<String> {
     let all = list(root.entries_of("sandbox")?, |(id, node)| sandbox(id, node, compiler))?;
-    Ok(format!("#[allow(dead_code)] pub static SANDBOXES: &[Sandbox] = &[{all}];\n"))
+    Ok(format!("pub static SANDBOXES: &[Sandbox] = &[{all}];\n"))
 }
 
 /// The table from subjects to their sandboxes.
