@@ -173,7 +173,7 @@ fn started_for(view: &View) -> Option<Origin> {
 
 fn recovers(outage: &mut Outstanding<()>, view: &View) -> MonitorOutput {
     outage.evaluate(users(view).is_some_and(Users::is_in_outage).then_some(()), |()| {
-        Text::new("Most of the last five completed requests failed", "最近完成的五个请求多数失败")
+        Text::new("Most of the last five requests failed", "最近的五个请求多数失败")
     })
 }
 

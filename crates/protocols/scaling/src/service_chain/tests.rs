@@ -49,6 +49,13 @@ fn a_worker_limit_that_is_never_reached_is_not_mentioned() {
 }
 
 #[test]
+fn late_timeouts_of_old_requests_are_no_outage() {
+    // Every request after the restart succeeds, while those before it time out until after the last one.
+    assert!(holds(&run("?retries=first&until=60s&crash=a@before:u:call.1&restart=a@7s"), RECOVERS));
+    assert!(!holds(&run("?retries=first&until=60s&crash=a@before:u:call.1&restart=a@20s"), RECOVERS));
+}
+
+#[test]
 fn each_mitigation_fixes_its_scenario() {
     for (rest, spec) in [
         ("-outage-stays?retries=budget", RECOVERS),

@@ -14,7 +14,7 @@ type Turn<'a> = RoleTurn<'a, Users>;
 const FIRST_REQUEST: Span = Span::millis(10);
 
 /// The number of recent requests that define an outage.
-const OUTAGE_WINDOW: u32 = 5;
+const OUTAGE_WINDOW: usize = 5;
 
 #[derive(Clone, Serialize)]
 pub struct Users {
@@ -27,8 +27,11 @@ pub struct Users {
     pub answered: u32,
     /// The latest failed request.
     pub failed: Option<u32>,
-    /// One bit per completed request, the latest lowest; set if it failed.
-    pub failures: u32,
+    /// The completed requests that were sent last, in that order, each with whether it failed. A timeout comes long after
+    /// its request, so the order of completion would show an outage that is over.
+    latest: [(u32, bool); OUTAGE_WINDOW],
+    /// Whether the request that completed last has failed.
+    has_just_failed: bool,
     /// These two are for the state card only.
     #[serde(skip)]
     pub(super) failed_count: u32,
@@ -59,7 +62,8 @@ impl Role for Users {
             requests: 0,
             answered: 0,
             failed: None,
-            failures: 0,
+            latest: [(0, false); OUTAGE_WINDOW],
+            has_just_failed: false,
             failed_count: 0,
             had_outage: false,
             traffic_ends: 0,
@@ -103,7 +107,7 @@ impl Role for Users {
     }
 
     fn status(&self, _disk: &Diskless) -> NodeStatus {
-        match (self.awaited.is_empty(), self.failures & 1 == 1) {
+        match (self.awaited.is_empty(), self.has_just_failed) {
             (false, _) => NodeStatus::new("Waiting", "等待中", StatusKind::Waiting),
             (true, true) => NodeStatus::new("Failed", "失败", StatusKind::Idle),
             (true, false) if self.answered > 0 => NodeStatus::new("Done", "已完成", StatusKind::Idle),
@@ -130,7 +134,14 @@ impl Users {
         if self.awaited.remove(request_id).is_none() {
             return;
         }
-        self.failures = self.failures << 1 | u32::from(!is_answered);
+
+        self.has_just_failed = !is_answered;
+        let older = self.latest.partition_point(|(click, _)| *click < request_id.click);
+        if older > 0 {
+            self.latest[0] = (request_id.click, !is_answered);
+            self.latest[..older].rotate_left(1);
+        }
+
         if is_answered {
             self.answered += 1;
         } else {
@@ -142,7 +153,7 @@ impl Users {
 
     /// Whether most of the latest requests have failed.
     pub(super) fn is_in_outage(&self) -> bool {
-        2 * (self.failures & ((1 << OUTAGE_WINDOW) - 1)).count_ones() > OUTAGE_WINDOW
+        2 * self.latest.iter().filter(|(_, has_failed)| *has_failed).count() > OUTAGE_WINDOW
     }
 
     /// The start time of a request that is still pending.
