@@ -5,11 +5,11 @@ use crate::memo::Memo;
 use crate::runtime::exception::{Exception, ExceptionKind, Outcome};
 use crate::runtime::heap::{Heap, UsedTime};
 use crate::runtime::machine::{Host, Stop, Trap};
-use crate::runtime::pack::{Destination, Packed};
+use crate::runtime::pack::{Destination, Packed, Unpacker};
 use crate::runtime::thread::Thread;
 use crate::runtime::value::Value;
 use crate::system::{NodeSpec, Snapshot, System};
-use crate::{Error, Identity, limits};
+use crate::{Error, Identity, Memory, limits};
 use faultline_text::{Text, say};
 use std::cell::RefCell;
 use std::fmt;
@@ -92,9 +92,20 @@ impl Module {
     }
 
     pub(crate) fn nodes_read_by(&self, property: &Property, nodes: &[NodeSpec]) -> Vec<u8> {
-        let names = self.fields_read_by(property);
-        let read = (0..).zip(nodes).filter(|(_, spec)| spec.fields.iter().any(|field| names.contains(&field.name)));
+        let read = (0..).zip(self.places_read_by(property, nodes)).filter(|(_, fields)| !fields.is_empty());
         read.map(|(node, _)| node).collect()
+    }
+
+    /// For each node, whether the property can read each of its fields, up to the last that it can.
+    pub(crate) fn places_read_by(&self, property: &Property, nodes: &[NodeSpec]) -> Vec<Vec<bool>> {
+        let names = self.fields_read_by(property);
+        let mut places = Vec::new();
+        for spec in nodes {
+            let mut is_read: Vec<bool> = spec.fields.iter().map(|field| names.contains(&field.name)).collect();
+            while is_read.pop_if(|last| !*last).is_some() {}
+            places.push(is_read);
+        }
+        places
     }
 
     /// The code of these functions, and of the functions and the methods of `classes` that they may call.
@@ -177,6 +188,19 @@ impl System {
         let fields = self.nodes[usize::from(node)].fields.iter().zip(self.unpack_fields(&mut heap, node, snapshot));
         let values: Vec<Value> = fields.filter(|(field, _)| names.contains(&field.name)).map(|(_, it)| it).collect();
         heap.pack(&values, Destination::Memory).ok()
+    }
+
+    /// Whether a property cannot tell these two memories of a node apart. It may overlook that.
+    pub fn look_alike(&self, index: usize, node: u8, one: &Memory, other: &Memory) -> bool {
+        let mut one = Unpacker::new(&one.packed);
+        let mut other = Unpacker::new(&other.packed);
+        // The number of fields comes first.
+        one.number();
+        other.number();
+
+        self.observed_places[index][usize::from(node)]
+            .iter()
+            .all(|is_read| one.skip().zip(other.skip()).is_some_and(|(one, other)| !is_read || one == other))
     }
 
     /// Evaluates a property, and takes its cost from `run_steps`. One that raises is not true.

@@ -7,7 +7,7 @@ use crate::names;
 use crate::node::ProgramNode;
 use crate::payload::Hashing;
 use faultline_check::{Monitor, MonitorOutput, Property, PropertyKind, VerdictTexts, View, always};
-use faultline_lang::{Component, Error, EvidenceWatch, Module, Observation, excerpt, limits};
+use faultline_lang::{Component, Error, EvidenceWatch, Module, Observation, Snapshot, excerpt, limits};
 use faultline_protocol::CustomFault;
 use faultline_protocol::card::literal;
 use faultline_sim::fingerprint::Hasher;
@@ -70,6 +70,7 @@ fn monitor<const INDEX: usize>() -> Box<dyn Monitor> {
     Box::new(Declared {
         index: INDEX,
         is_settled: false,
+        is_quiet: false,
         steps_left: limits::RUN_STEPS,
         limit: None,
         failed_line: None,
@@ -83,6 +84,8 @@ struct Declared {
     index: usize,
     /// A `sometimes` property that has been seen.
     is_settled: bool,
+    /// Whether its latest result was nothing to report. That follows from the nodes, so it is no part of the identity.
+    is_quiet: bool,
     steps_left: u32,
     limit: Option<Arc<Text>>,
     failed_line: Option<u16>,
@@ -96,6 +99,15 @@ impl Monitor for Declared {
         let Some(acting) = is_due.then(|| node(view.step.node.0)).flatten().filter(|node| node.has_changed) else {
             return MonitorOutput::Unchanged;
         };
+        // Most events change only fields that the property never reads.
+        if self.is_quiet
+            && let (Some(before), Snapshot::Up(after)) = (&acting.before, acting.snapshot())
+            && acting.system().look_alike(self.index, acting.me, before, after)
+        {
+            return MonitorOutput::Unchanged;
+        }
+        self.is_quiet = false;
+
         let properties = &acting.system().module.properties;
         // The properties share one budget.
         self.steps_left = self.steps_left.min(limits::RUN_STEPS / properties.len() as u32);
@@ -122,6 +134,7 @@ impl Monitor for Declared {
                 MonitorOutput::Unchanged
             }
             (faultline_lang::PropertyKind::Always, Ok(())) | (faultline_lang::PropertyKind::Sometimes, Err(_)) => {
+                self.is_quiet = true;
                 MonitorOutput::Unchanged
             }
             (faultline_lang::PropertyKind::Always, Err(failure)) => {

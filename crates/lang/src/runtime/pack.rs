@@ -247,9 +247,33 @@ impl<'a> Unpacker<'a> {
         (0..self.number()).map(|_| self.value(heap)).collect()
     }
 
-    fn value(&mut self, heap: &mut Heap) -> Value {
+    /// The encoding of the next value. `None` if it refers to a container that was met before, which the bytes alone do
+    /// not determine.
+    pub fn skip(&mut self) -> Option<(&'a [u8], &'a [i64])> {
+        let bytes = self.bytes;
+        let mut times = 0;
+        let mut values_left = 1;
+        while values_left > 0 {
+            values_left -= 1;
+            match self.head() {
+                (tag::SHARED, _) => return None,
+                (tag::TIME, _) => times += 1,
+                (tag::STR, length) => drop(self.take(length as usize)),
+                (tag::OBJECT.., length) => values_left += length,
+                _ => {}
+            }
+        }
+        Some((&bytes[..bytes.len() - self.bytes.len()], self.times.split_off(..times)?))
+    }
+
+    /// A value's tag, and the number that follows most tags.
+    fn head(&mut self) -> (u8, u64) {
         let tag = self.take(1)[0];
-        let number = if matches!(tag, tag::UNSET | tag::NONE | tag::TIME) { 0 } else { self.number() };
+        (tag, if matches!(tag, tag::UNSET | tag::NONE | tag::TIME) { 0 } else { self.number() })
+    }
+
+    fn value(&mut self, heap: &mut Heap) -> Value {
+        let (tag, number) = self.head();
         let signed = (number >> 1) as i64 ^ -((number & 1) as i64);
 
         let kind = match tag {

@@ -64,6 +64,8 @@ pub struct System {
     pub(crate) serial_number: u64,
     /// For each property, the nodes that have a field which it may read.
     pub(crate) observed_nodes: Vec<Vec<u8>>,
+    /// For each property, [the fields](Module::places_read_by) that it can read.
+    pub(crate) observed_places: Vec<Vec<Vec<bool>>>,
 }
 
 #[derive(Debug)]
@@ -167,6 +169,7 @@ impl System {
         let globals = globals.into_owned();
         let probes = Probes::of(&module, &nodes);
         let observed_nodes = module.properties.iter().map(|it| module.nodes_read_by(it, &nodes)).collect();
+        let observed_places = module.properties.iter().map(|it| module.places_read_by(it, &nodes)).collect();
         Ok(System {
             module,
             nodes,
@@ -183,6 +186,7 @@ impl System {
             probes,
             serial_number: SYSTEMS_BUILT.fetch_add(1, Ordering::Relaxed),
             observed_nodes,
+            observed_places,
         })
     }
 
