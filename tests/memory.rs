@@ -4,10 +4,13 @@
 use faultline_catalogue::CATALOGUE;
 use faultline_protocol::{Protocol, Value};
 use faultline_scenario::Scenario;
+use faultline_scenario::catalogue::Catalogue;
+use faultline_scenario::link::Link;
 use faultline_scenario::run::Run;
 use faultline_sim::driver::Limits;
 use faultline_sim::time::Span;
 use std::alloc::{GlobalAlloc, Layout, System};
+use std::sync::Mutex;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::{Duration, Instant};
 
@@ -39,6 +42,9 @@ unsafe impl GlobalAlloc for CountingAllocator {
 #[global_allocator]
 static ALLOCATOR: CountingAllocator = CountingAllocator;
 
+/// The tests share the counter, so they take turns.
+static ALONE: Mutex<()> = Mutex::new(());
+
 const EVENTS: u32 = 100_000;
 const BYTES_MAX: usize = 64_000_000;
 
@@ -59,6 +65,7 @@ fn load() -> Scenario {
 
 #[test]
 fn a_run_of_100_000_events_holds_at_most_64_megabytes() {
+    let _alone = ALONE.lock();
     let before = ALLOCATED.load(Ordering::Relaxed);
     let start = Instant::now();
     let run = Run::within(load(), Limits { events_max: EVENTS, ..Limits::default() });
@@ -79,4 +86,20 @@ fn a_run_of_100_000_events_holds_at_most_64_megabytes() {
         run.trace.locals.len(),
     );
     assert!(allocated <= BYTES_MAX, "{allocated} bytes");
+}
+
+#[test]
+fn messages_in_flight_are_not_copied_into_every_snapshot() {
+    const EVENTS: u32 = 20_000;
+    /// An event here sends two messages, which never arrive.
+    const BYTES_PER_EVENT_MAX: usize = 3_000;
+
+    let _alone = ALONE.lock();
+    let link = Link::read("1/raft?latency=240h&until=2h", Catalogue(CATALOGUE)).ok().expect("a link");
+    let before = ALLOCATED.load(Ordering::Relaxed);
+    let run = Run::within(link.scenario, Limits { events_max: EVENTS, ..Limits::default() });
+    let allocated = ALLOCATED.load(Ordering::Relaxed) - before;
+
+    assert_eq!(run.len(), EVENTS, "the load is too small");
+    assert!(allocated <= EVENTS as usize * BYTES_PER_EVENT_MAX, "{allocated} bytes");
 }

@@ -26,6 +26,9 @@ pub const SNAPSHOT_EVERY_EVENTS: u32 = 64;
 /// takes less than a frame.
 const SNAPSHOTS_MAX: usize = 48;
 
+/// For each event, snapshots copy at most this many pending messages and timers.
+const COPIED_PER_EVENT: usize = 2;
+
 /// A scenario and the results of simulating it.
 #[derive(Clone)]
 pub struct Run {
@@ -38,7 +41,7 @@ pub struct Run {
     /// The key events.
     pub key_events: Vec<KeyEvent>,
     pub digest: Digest,
-    /// Evenly spaced snapshots. Empty if the run was made in the worker, which then computes the scenes.
+    /// Snapshots for seeking. Empty if the run was made in the worker, which then computes the scenes.
     pub snapshots: Vec<Driver>,
     /// Present if the run was made in the worker.
     pub precomputed: Option<Precomputed>,
@@ -326,12 +329,18 @@ impl IncrementalRun {
             if self.ending.is_some() {
                 break;
             }
-            if self.driver.events() >= self.snapshots.len() as u32 * self.snapshot_every_events {
+            if self.is_snapshot_due() {
                 self.take_snapshot();
             }
             self.ending = self.driver.advance(&mut self.recording);
         }
         self.ending.is_some()
+    }
+
+    /// A snapshot copies every message in flight, so many of them space the snapshots out.
+    fn is_snapshot_due(&self) -> bool {
+        let since = self.driver.events() - self.snapshots.last().map_or(0, Driver::events);
+        since >= self.snapshot_every_events && since as usize * COPIED_PER_EVENT >= self.driver.pending_actions()
     }
 
     fn take_snapshot(&mut self) {
