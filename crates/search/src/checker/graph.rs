@@ -115,16 +115,15 @@ impl Graph {
     /// Returns a state that covers the visited one. If there is none, that will be the next state, and covers what it can.
     fn compare_zones(&mut self, visit: Visit, latest: StateId, zones: &Zones) -> Option<StateId> {
         let previous = |id: &StateId| Some(self.vertices[*id as usize].previous).filter(|previous| previous != id);
-        let zone = zones.get(visit.zone);
         let mut covered = SmallVec::<[StateId; 8]>::new();
 
         // Overlooking an older cover only costs a redundant state.
         for id in std::iter::successors(visit.may_be_covered.then_some(latest), previous).take(ZONES_COMPARED_MAX) {
             let Vertex { faults_left, zone: other, .. } = self.vertices[id as usize];
-            if faults_left >= visit.faults_left && zones.get(other).includes(zone) {
+            if faults_left >= visit.faults_left && zones.includes(other, visit.zone) {
                 return Some(id);
             }
-            covered.extend((faults_left <= visit.faults_left && zone.includes(zones.get(other))).then_some(id));
+            covered.extend((faults_left <= visit.faults_left && zones.includes(visit.zone, other)).then_some(id));
         }
 
         let next = self.vertices.len() as StateId;

@@ -33,6 +33,8 @@ enum ZoneChange {
 
 pub(super) struct Zones {
     all: Vec<Zone>,
+    /// The sum of each zone's bounds.
+    widths: Vec<i64>,
     ids: IdMap<u64, ZoneId>,
     changes: IdMap<(ZoneId, ZoneChange), Option<ZoneId>>,
     /// An estimate.
@@ -41,13 +43,20 @@ pub(super) struct Zones {
 
 impl Zones {
     pub fn new() -> Zones {
-        let mut zones = Zones { all: Vec::new(), ids: IdMap::default(), changes: IdMap::default(), bytes: 0 };
+        let mut zones =
+            Zones { all: Vec::new(), widths: Vec::new(), ids: IdMap::default(), changes: IdMap::default(), bytes: 0 };
         zones.intern(Zone::new());
         zones
     }
 
     pub fn get(&self, id: ZoneId) -> &Zone {
         &self.all[id as usize]
+    }
+
+    /// Whether the first zone has all timings of the second. Their widths often tell, without a cache miss for their bounds.
+    pub fn includes(&self, one: ZoneId, other: ZoneId) -> bool {
+        let is_wider = self.widths[one as usize] > self.widths[other as usize];
+        one == other || (is_wider && self.get(one).includes(self.get(other)))
     }
 
     /// How many changes have been computed.
@@ -59,6 +68,7 @@ impl Zones {
     fn intern(&mut self, zone: Zone) -> ZoneId {
         *self.ids.entry(hash_of(zone.bounds().iter().map(|bound| *bound as u64))).or_insert_with(|| {
             self.bytes += (ZONE_BYTES + size_of_val(zone.bounds())) as u64;
+            self.widths.push(zone.bounds().iter().fold(0, |sum, bound| sum.saturating_add(*bound)));
             self.all.push(zone);
             self.all.len() as ZoneId - 1
         })
