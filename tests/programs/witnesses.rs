@@ -172,6 +172,14 @@ fn a_violation_that_the_model_checker_finds_replays() {
 }
 
 #[test]
+fn a_race_between_two_timers_replays_without_a_stall() {
+    let verdicts = checked("stored-offset.py", "assume.faults=1");
+    let found = verdicts.rows[0].counterexample.as_ref().expect("a counterexample");
+    // Consumer 1's third commit and sixth heartbeat are both due at 15 s. Holding up either for long moves the violation.
+    assert!(found.link.contains("&t=15.0"), "{}", found.link);
+}
+
+#[test]
 fn short_pauses_break_no_connection() {
     assert_eq!(headline(&searched("pause-times-out.py", "")), Verdict::Verified);
     assert!(!searched("two-pauses.py", "latency=5ms&assume.max-pause=100ms").has_violation());
@@ -197,16 +205,19 @@ mod release {
     #[test]
     #[ignore = "release"]
     fn assuming_more_faults_finds_what_fewer_do() {
-        // Without a proof, only the timed runs can find it.
-        for query in ["assume.faults=1", "assume.faults=3"] {
-            let request = Request::of(&link_of(&design("stored-offset.py"), query));
+        // Without a proof, only the sampler can find it, and it does so only with some seeds.
+        let finds = |faults: u8, seed: u64| {
+            let query = format!("assume.faults={faults}&seed={seed}");
+            let request = Request::of(&link_of(&design("stored-offset.py"), &query));
             let mut options = Options { looks_beyond: false, ..Options::of(&request) };
             options.checker.work_max = 0;
-            assert_eq!(
-                headline(&Search::with(&request, options, KNOWN).expect("a search").run()),
-                Verdict::Violated,
-                "{query}"
-            );
+            headline(&Search::with(&request, options, KNOWN).expect("a search").run()) == Verdict::Violated
+        };
+
+        let seeds: Vec<u64> = (0..6).filter(|seed| finds(1, *seed)).collect();
+        assert!(!seeds.is_empty());
+        for seed in seeds {
+            assert!(finds(3, seed), "seed {seed}");
         }
     }
 }

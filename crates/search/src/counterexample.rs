@@ -1,6 +1,7 @@
 //! Counterexamples and their shrinking: redundant faults are removed, instants become named events, and times are
 //! rounded.
 
+use crate::bursts::{longest_burst, reordering_max};
 use crate::cycles::{self, CycleDetector};
 use crate::downtime::DowntimeLimit;
 use crate::fault_injection::SearchParameters;
@@ -21,6 +22,7 @@ use faultline_sim::time::{Instant, Span, TIME_MAX_MICROS};
 use faultline_sim::topology::Topology;
 use faultline_sim::trace::{Ending, EventIndex, FaultIndex, NodeId, Trace};
 use faultline_text::{Text, say};
+use std::sync::OnceLock;
 
 /// A minimal counterexample.
 #[derive(Clone)]
@@ -103,6 +105,8 @@ pub(crate) struct Trial {
     /// If set, a liveness violation counts only once the added faults have ended, but for this many crashes.
     stops: Option<u8>,
     downtime: Option<DowntimeLimit>,
+    /// The scenario's longest burst, once it is needed.
+    burst: OnceLock<Span>,
 }
 
 /// Whether shrinking may use a list of faults.
@@ -120,6 +124,7 @@ impl Trial {
             is_allowed: Box::new(|_| true),
             stops: None,
             downtime: None,
+            burst: OnceLock::new(),
         }
     }
 
@@ -167,9 +172,14 @@ impl Trial {
         let may_cycle = property.kind == PropertyKind::Eventually;
         let mut cycles = CycleDetector::default();
         let kept_until = |trace: &Trace| self.downtime?.kept_until(trace, &faults, self.scenario.faults.len());
+        let reordering_max = self.reordering_max(added);
         let since = loop {
+            let latest = reordering_max.and_then(|longest| Some(driver.choices().first()?.due + longest));
             let mut tape = Tape { record: &mut record, watch: &mut watch, broken: &mut broken };
             let ending = driver.advance(&mut tape);
+            if latest.is_some_and(|latest| driver.now() > latest) {
+                return false;
+            }
             if !broken.is_empty() {
                 return kept_until(record.trace()).is_none_or(|last| driver.now() <= last);
             }
@@ -200,6 +210,14 @@ impl Trial {
         has_recovered && watch.limits().next().is_none() && !watch.pending_since(since).is_empty()
     }
 
+    /// An added [`Fault::First`] counts as no fault, so shrinking must not turn it into a long stall. The scenario's own may
+    /// be one.
+    fn reordering_max(&self, added: &[Fault]) -> Option<Span> {
+        let reorders = |faults: &[Fault]| faults.iter().any(|fault| matches!(fault, Fault::First { .. }));
+        let is_limited = reorders(added) && !reorders(&self.scenario.faults);
+        is_limited.then(|| reordering_max(*self.burst.get_or_init(|| longest_burst(&self.scenario))))
+    }
+
     /// The shrunk counterexample; `None` if these faults do not violate the property.
     pub(crate) fn minimised(&self, added: Vec<Fault>, property: &'static Property) -> Option<Found> {
         if !self.violates(&added, property) {
@@ -224,7 +242,7 @@ impl Trial {
         let until = Span::micros((self.scenario.until + by).as_micros().min(TIME_MAX_MICROS));
         let scenario = Scenario { until, ..self.scenario.clone() };
         let topology = self.topology.clone();
-        Trial { scenario, topology, is_allowed: Box::new(|_| true), downtime: None, ..*self }
+        Trial { scenario, topology, is_allowed: Box::new(|_| true), downtime: None, burst: self.burst.clone(), ..*self }
     }
 
     /// The counterexample with faults that are known to violate the property.

@@ -20,6 +20,7 @@
 
 pub mod brief;
 mod budget;
+mod bursts;
 pub mod checker;
 pub mod comparison_table;
 mod counterexample;

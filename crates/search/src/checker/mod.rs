@@ -42,6 +42,7 @@ mod zone;
 
 pub(crate) use proof::{Exclusion, Proof};
 
+use crate::bursts::longest_burst;
 use crate::counterexample::Found;
 use crate::fault_space::FaultSpace;
 use faultline_check::Property;
@@ -187,7 +188,7 @@ impl Checker {
         faults: FaultSpace,
         limits: Limits,
     ) -> Checker {
-        let space = Space::new(scenario.clone(), faults, replay::longest_burst(scenario));
+        let space = Space::new(scenario.clone(), faults, longest_burst(scenario));
         let seen =
             Observations { links: space.links.clone(), durations: Durations::of(scenario), ..Observations::default() };
 

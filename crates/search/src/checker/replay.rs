@@ -21,17 +21,13 @@ use faultline_scenario::assumptions::breach;
 use faultline_scenario::durations::Durations;
 use faultline_scenario::window::plain;
 use faultline_sim::choice::{ChoiceKind, LATE_START, Tally, USUAL_LATENESS};
-use faultline_sim::driver::{Driver, Limits};
 use faultline_sim::fault::{Fault, InjectionPoint};
 use faultline_sim::name::{Anchor, LocalName, MessageName};
-use faultline_sim::recorder::Silent;
 use faultline_sim::role::Effect;
 use faultline_sim::schedule::Scheduled;
 use faultline_sim::time::{Instant, Span};
 use faultline_sim::trace::NodeId;
 
-/// How much of the run without faults is measured.
-const MEASURED_EVENTS: u32 = 2_000;
 /// A fault ends this far into the range of instants that the path allows, if the range is wide enough. In microseconds.
 const SLACK_MICROS: i64 = 400_000;
 
@@ -80,26 +76,6 @@ impl Cue {
             Scheduled::Breaks { .. } => None,
         }
     }
-}
-
-/// The longest time for which messages and fsyncs follow each other in the scenario's run.
-///
-/// Only the start of the run without faults is measured. The checker measures the other runs as it explores them.
-pub(super) fn longest_burst(scenario: &Scenario) -> Span {
-    let topology = scenario.protocol.topology(&scenario.values);
-    let limits = Limits { events_max: MEASURED_EVENTS, ..Limits::default() };
-    let mut driver =
-        Driver::new(&topology, scenario.seed, &[], Instant::START + scenario.until, limits).without_digest();
-
-    let mut since = None;
-    let mut longest = Span::ZERO;
-    while driver.advance(&mut Silent).is_none() {
-        longest = longest.max(driver.now().since(*since.get_or_insert(driver.now())));
-        if driver.is_between_events() && !driver.world().is_busy() {
-            since = None;
-        }
-    }
-    longest
 }
 
 /// Names the events and the faults of a path.

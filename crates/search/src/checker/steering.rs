@@ -1,6 +1,7 @@
 //! Finds the faults with which a timed run follows a [`Script`].
 
 use super::replay::{Cue, Script};
+use crate::bursts::reordering_max;
 use faultline_protocol::Assumptions;
 use faultline_scenario::Scenario;
 use faultline_sim::choice::ChoiceKind;
@@ -54,6 +55,7 @@ pub(super) fn steered(
             driver,
             log: Log::default(),
             instant: Instant::START,
+            is_forced: false,
         };
         match attempt.follow() {
             Ok(()) => {
@@ -91,6 +93,8 @@ struct Attempt<'a> {
     log: Log,
     /// From which the next fault is timed.
     instant: Instant,
+    /// Whether a fault already puts the awaited event first, however far time advances.
+    is_forced: bool,
 }
 
 #[derive(Default)]
@@ -197,6 +201,7 @@ impl Attempt<'_> {
             self.release(name)?;
         }
 
+        self.is_forced = false;
         let mut was_pending = false;
         // An event that never comes is awaited for very many others, so each is compared only once.
         let mut compared = 0;
@@ -207,6 +212,13 @@ impl Attempt<'_> {
             compared = self.log.unmatched.len();
 
             self.settle()?;
+            // A response waits for an fsync only while an earlier one is in progress, and that may have ended sooner here.
+            if self.lateness.is_some()
+                && matches!(event, Scheduled::Syncs(node) if !self.driver.world().is_syncing(node))
+            {
+                return Ok(self.driver.now());
+            }
+
             let choices = self.choices();
             let wanted = choices.iter().find(|choice| choice.action == event);
             // A broken connection records no event of its own. And without the order, the event may never come.
@@ -248,12 +260,17 @@ impl Attempt<'_> {
         let fault = match (next.action, wanted) {
             (Scheduled::Arrives(name), _) if self.is_ignored(name, position) => return Ok(()),
             (Scheduled::Arrives(message), _) if self.can_hold(message) => return self.hold(message),
-            (_, Some(wanted)) if wanted.due.since(next.due) <= lateness.times(4) + Span::millis(10) => wanted.fault(),
+            (_, Some(wanted)) if wanted.due.since(next.due) <= reordering_max(lateness) => wanted.fault(),
             (_, Some(_)) => return Err(Stop::Failed),
             (_, None) => return Ok(()),
         };
 
         if self.plan.faults.contains(&fault) {
+            self.is_forced |= matches!(fault, Fault::First { after: 0, .. });
+            return Ok(());
+        }
+        // A second choice of the same timer would be left over, and fire its successor early.
+        if self.is_forced {
             return Ok(());
         }
         self.plan.faults.push(fault);
