@@ -17,11 +17,11 @@ use faultline_catalogue::CATALOGUE;
 use faultline_scenario::catalogue::Listed;
 use faultline_scenario::link::Link;
 use faultline_scenario::run::Run;
-use faultline_search::Request;
 use faultline_search::default_search::DefaultSearchReport;
 use faultline_search::default_search::{Search, Status};
 use faultline_search::fault_injection::Counterexample;
 use faultline_search::markdown::Review;
+use faultline_search::{Request, STEPS_DEFAULT};
 use faultline_search::{Search as _, Verdict, Verdicts};
 use faultline_sim::time::{Instant, Span};
 use faultline_text::{Language, Text};
@@ -60,6 +60,14 @@ fn a_negative_result_begins_with_the_fault_that_never_triggered() {
     let warning = report.untriggered.as_ref().expect("a warning");
     assert!(warning.en.ends_with("never triggered: that message is never sent in this run."), "{warning}");
     assert!(report.summary.en.starts_with(&*warning.en) && !report.is_complete(), "{}", report.summary);
+}
+
+#[test]
+fn a_fault_right_after_another_violation_does_not_wait_for_the_proofs() {
+    // A partition leaves a message on one broker, which then loses its disk.
+    let report = searched(&request("1/kafka-replication"));
+    assert!(report.headline_violation().is_some(), "{}", report.summary);
+    assert!(report.steps < STEPS_DEFAULT / 2, "{} steps", report.steps);
 }
 
 #[test]
@@ -230,12 +238,13 @@ mod release {
     fn is_rediscovered(listed: Listed, known: &[&str]) -> bool {
         let mut link = Link { scenario_spec: Some(listed.scenario_spec), ..Link::of(listed.scenario()) };
         link.scenario.faults.clear();
-        finds(&link, known)
+        // A counterexample of the headline property would end the search before it finds another's.
+        finds(&Request { keeps_going: !known.contains(&listed.scenario_spec.about), ..Request::of(&link) }, known)
     }
 
     /// Whether the search violates one of these properties, inside or beyond the assumptions.
-    fn finds(link: &Link, known: &[&str]) -> bool {
-        let mut search = begin(&Request::of(link));
+    fn finds(request: &Request, known: &[&str]) -> bool {
+        let mut search = begin(request);
         loop {
             let is_over = search.advance(20_000);
             let Verdicts { rows, beyond, .. } = search.verdicts();
@@ -260,7 +269,7 @@ mod release {
                 for mistake in parameter.mistakes() {
                     let (scenario, _) = Request::of_mistake(KNOWN, protocol, parameter, mistake);
                     count += 1;
-                    if !finds(&Link::of(scenario), mistake.breaks.as_slice()) {
+                    if !finds(&Request::of(&Link::of(scenario)), mistake.breaks.as_slice()) {
                         missed.push(format!("{}?{}={}", protocol.id(), parameter.key, mistake.key));
                     }
                 }

@@ -2,6 +2,7 @@
 
 use super::candidate::Candidate;
 use super::source::Source;
+use faultline_sim::fault_kind::FaultKind;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 /// The head start, in steps, of each kind over the next rarer one: a counterexample should use a common fault if it can.
@@ -52,6 +53,12 @@ impl Queue {
         candidate
     }
 
+    /// Whether its best candidate is one of the protocol's own faults, right after another property's violation.
+    fn has_follow_up(&self) -> bool {
+        let best = self.by_rank.values().next().and_then(VecDeque::front);
+        best.is_some_and(|best| best.is_promising && best.kind.kind == FaultKind::CustomFault)
+    }
+
     pub fn is_complete(&self) -> bool {
         self.waiting == 0 && self.dropped == 0
     }
@@ -86,10 +93,21 @@ impl Frontier {
         }
     }
 
-    /// The best candidate of the kind that has used the least of the budget.
+    pub fn has_follow_up(&self) -> bool {
+        self.0.iter().any(|(_, queue)| queue.has_follow_up())
+    }
+
+    /// Whether at most one candidate is waiting for this many that have been tried, and none was dropped.
+    pub fn is_nearly_complete(&self, tried_per_waiting: u64) -> bool {
+        let queues = || self.0.iter().map(|(_, queue)| queue);
+        let waiting: u64 = queues().map(|queue| queue.waiting as u64).sum();
+        queues().all(|queue| queue.dropped == 0) && waiting * tried_per_waiting <= queues().map(|it| it.tried).sum()
+    }
+
+    /// A follow-up, or else the best candidate of the kind that has used the least of the budget.
     pub fn pop(&mut self) -> Option<Candidate> {
         let waiting = self.0.iter_mut().map(|(_, queue)| queue).filter(|queue| queue.waiting > 0);
-        waiting.min_by_key(|queue| queue.steps)?.pop()
+        waiting.min_by_key(|queue| (!queue.has_follow_up(), queue.steps))?.pop()
     }
 
     /// Records a run of this kind, and says whether its behaviour is new.

@@ -19,6 +19,8 @@ const RACES_SHARE: u64 = 32;
 const GUIDED_SHARE_MIN: u64 = 4;
 /// The same for the model checker, once it can only add runs beyond the bounds of a proof for any number of faults.
 const BEYOND_BOUNDS_SHARE: u64 = 8;
+/// A plan with no more than one part in this many of its pairs left may exceed its budget by as much.
+const OVERRUN_SHARE: u64 = 16;
 
 /// In steps of a timed run.
 #[derive(Default)]
@@ -98,6 +100,10 @@ impl Search {
         if let Some(section) = first_section.filter(|_| is_early && singles + lengths + actions < quarter) {
             return Some(Work::Run(section));
         }
+        // They are few, and likely to violate another property, which saves its proof.
+        if has_pairs && self.planner.pairs.has_follow_up() {
+            return Some(Work::Run(Section::Pairs));
+        }
         if samples >= self.samples_first() && self.any_faults.is_beginning() {
             return Some(Work::Prove);
         }
@@ -173,7 +179,9 @@ impl Search {
             Section::Lengths | Section::Pairs => self.is_verified(),
             Section::Actions | Section::Beyond => false,
         };
-        self.planner.has(section) && spent < self.plan_max() && !is_needless
+        let is_finishing = section == Section::Pairs && self.planner.pairs.is_nearly_complete(OVERRUN_SHARE);
+        let overrun = if is_finishing { self.plan_max() / OVERRUN_SHARE } else { 0 };
+        self.planner.has(section) && spent < self.plan_max().saturating_add(overrun) && !is_needless
     }
 
     fn wants_beyond(&self) -> bool {
@@ -210,12 +218,13 @@ impl Search {
     }
 
     /// Whether the model checker and the plan have together used the checker's budget. If the plan has not finished,
-    /// only a proof can complete the search, so the checker keeps its budget.
+    /// only a proof can complete the search, so the checker keeps its budget. An overrun of the plan takes none of it either.
     pub(super) fn is_checker_spent(&self) -> bool {
         if self.is_proved_within_bounds() {
             return self.checker_work() >= self.options.checker.work_max / BEYOND_BOUNDS_SHARE;
         }
         self.planner.is_complete()
+            && self.planned_steps() <= self.plan_max()
             && self.checker_yields()
             && self.checker_work() + self.planned_steps() * STEP_COST >= self.options.checker.work_max
     }
