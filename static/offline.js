@@ -41,6 +41,12 @@ function images() {
  */
 const filesOf = (entries) => entries.map(({ name }) => name).filter((name) => !new URL(name).pathname.endsWith("/"));
 
+/** Tells the service worker that this version has shown the run in the address, unless some of its code is missing. */
+async function noteRun() {
+  const { active } = await navigator.serviceWorker.ready;
+  if (!document.querySelector("#unavailable")) active?.postMessage({ version, shown: location.href });
+}
+
 async function keepPage() {
   const channel = new BroadcastChannel("faultline-used");
   const figureLoaded = new Promise((resolve) => addEventListener("ready", resolve));
@@ -55,6 +61,10 @@ async function keepPage() {
   if (document.querySelector("fault-line") && (await caches.match(page))) await figureLoaded;
   await keep([...filesOf(performance.getEntriesByType("resource")), ...images(), import.meta.url]);
   note([page]);
+
+  // The app changes its address without an event, but every run has its own title.
+  new MutationObserver(noteRun).observe(document.querySelector("title") ?? document.head, { childList: true });
+  await noteRun();
 }
 
 // Storage may be blocked, and the page works without it.

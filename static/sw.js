@@ -1,7 +1,7 @@
 // Keeps the pages that were opened or saved, so that they work offline. Online, the newest page is always fetched.
 //
 // Each version of the site has its own cache. Offline, a page gets its files and its frames from the cache that it came from, so
-// versions never mix. A cache is deleted once later ones have all its pages. static/offline.js says what to keep.
+// versions never mix. A cache is deleted once later ones have all its pages and runs. static/offline.js says what to keep.
 "use strict";
 
 const scope = registration.scope;
@@ -11,6 +11,12 @@ const isHashed = (address) => /-[0-9a-f]{16}/.test(address.slice(scope.length));
 const isPage = (address) => address.endsWith("/");
 /** An address as it is kept. No file or page depends on its query. */
 const plain = (address) => address.replace(/[?#].*/, "").replace(/\/index\.html$/, "/");
+/** The app is one page, so an empty entry records that a version has shown a run such as `#1/raft`. */
+const runs = `${scope}opened/`;
+const runOf = (address) => {
+  const route = plain(address) === scope && /#([^?]+)/.exec(address)?.[1];
+  return route && route !== "1/" ? runs + encodeURIComponent(route) : "";
+};
 /** So long a response may take to begin to come before the kept one is used, in milliseconds. */
 const patience = 4000;
 
@@ -22,12 +28,17 @@ const versions = async () => (await caches.keys()).filter((name) => name.startsW
 const match = (address, cacheName) => caches.match(address, { cacheName, ignoreVary: true });
 
 addEventListener("message", (event) => {
-  const { version, addresses } = event.data;
+  const { version, addresses, shown } = event.data;
   if (!version) return;
+  if (shown) return event.waitUntil(keepRun(runOf(shown), version).catch(() => {}));
   const own = [...new Set(addresses.map(plain))].filter((address) => address.startsWith(scope));
   // Storage may be full.
   event.waitUntil(keepAll(own, version).catch(() => false).then((isKept) => event.ports[0].postMessage(isKept)));
 });
+
+async function keepRun(run, version) {
+  if (run) await (await caches.open(begins + version)).put(run, new Response());
+}
 
 /** Files come before pages, which need them. Resolves to whether all are kept. */
 async function keepAll(addresses, version) {
@@ -64,11 +75,15 @@ addEventListener("fetch", (event) => {
   } else if (!isPage(plain(request.url))) event.respondWith(file(event));
 });
 
-/** The kept copy of an address, preferably from the version that has the page which asks for it. */
-async function kept(address, asker) {
+/** The kept copy of an address, preferably from the version that has the run or the page which asks for it. */
+async function kept(address, ...askers) {
   const names = await versions();
-  const hasAsker = await Promise.all(names.map((name) => asker && match(asker, name)));
-  for (const name of [...names.filter((_, index) => hasAsker[index]), ...names]) {
+  const preferred = [];
+  for (const asker of askers.filter(Boolean)) {
+    const hasAsker = await Promise.all(names.map((name) => match(asker, name)));
+    preferred.push(...names.filter((_, index) => hasAsker[index]));
+  }
+  for (const name of [...preferred, ...names]) {
     const response = await match(address, name);
     if (response) return response;
   }
@@ -88,8 +103,9 @@ const shownOffline = new Set();
 async function file({ request, clientId }) {
   const address = plain(request.url);
   if (isHashed(address)) return (await match(address)) ?? fetch(request);
-  const asker = plain((await clients.get(clientId))?.url ?? "");
-  const instead = await kept(address, asker);
+  const { url = "", frameType } = (await clients.get(clientId)) ?? {};
+  const asker = plain(url);
+  const instead = await kept(address, frameType === "top-level" && runOf(url), asker);
   return instead && shownOffline.has(asker) ? instead : preferNetwork(request, instead);
 }
 
@@ -105,7 +121,7 @@ async function page(request) {
 
   // The app serves the page that has embedded it or led to it.
   const asker = address === scope ? plain(request.referrer || (await pageInView())) : "";
-  const instead = await kept(address, asker);
+  const instead = await kept(address, request.destination === "document" && runOf(request.url), asker);
   const isFrameOfKeptPage = instead && request.destination === "iframe" && shownOffline.has(asker);
   const response = isFrameOfKeptPage ? instead : await preferNetwork(request, instead).catch(() => savedPages(address, 503));
   if (response === instead) shownOffline.add(address);
@@ -113,7 +129,8 @@ async function page(request) {
   return response;
 }
 
-const pagesIn = async (name) => (await (await caches.open(name)).keys()).map(({ url }) => url).filter(isPage);
+const keptIn = async (name) => (await (await caches.open(name)).keys()).map(({ url }) => url);
+const pagesIn = async (name) => (await keptIn(name)).filter(isPage);
 
 /** A page that lists the kept ones. With status 503 it stands for one that is not kept. */
 async function savedPages(address, status) {
@@ -148,7 +165,7 @@ async function forget(coming) {
 
   const later = new Set();
   for (const [index, name] of (await versions()).entries()) {
-    const pages = await pagesIn(name);
+    const pages = (await keptIn(name)).filter((address) => isPage(address) || address.startsWith(runs));
     if (index > 0 && pages.every((address) => later.has(address))) await caches.delete(name);
     pages.forEach((address) => later.add(address));
   }

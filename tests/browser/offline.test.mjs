@@ -136,7 +136,7 @@ async function renewed(folder) {
   return other;
 }
 
-test("a new version takes over at once and whole, and what an open page still needs is kept until it is closed", async () => {
+test("a new version takes over at once and whole, and the old one is kept while an open page or a run still needs it", async () => {
   const folder = await mkdtemp(join(tmpdir(), "offline-"));
   await copyApp(folder);
   const site = await serve({ root: folder });
@@ -165,6 +165,22 @@ test("a new version takes over at once and whole, and what an open page still ne
 
     await old.close();
     site.down = false;
+    await page.reload();
+    await started(page);
+    await idle(page);
+
+    // Only the old version has shown this run.
+    site.down = true;
+    await page.goto("about:blank");
+    await page.goto(`${site.url}#1/2pc-all-yes`);
+    await page.locator(".suggestions").waitFor();
+    assert.equal(new URL(await module(page)).pathname, before);
+
+    site.down = false;
+    await page.reload();
+    await page.locator(".suggestions").waitFor();
+    await kept(page);
+    await until(page, "the new version has the run", async () => (await cachedFiles(page)).filter((path) => path.endsWith("2pc-all-yes")).length === 2);
     await page.reload();
     await started(page);
     await until(page, "what nobody needs is forgotten", async () => !(await cachedFiles(page)).includes(before));
