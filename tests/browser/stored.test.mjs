@@ -11,8 +11,10 @@ import { dropped } from "./lib/mouse.mjs";
 import { site } from "./lib/stage.mjs";
 import { until } from "./lib/wait.mjs";
 
-const pathOf = (name) => fileURLToPath(new URL(`../stored/0.1.0/${name}`, import.meta.url));
-const read = (name) => readFileSync(pathOf(name), "utf8");
+const RELEASES = ["0.1.0", "0.2.0"];
+
+const pathOf = (name, release = RELEASES[0]) => fileURLToPath(new URL(`../stored/${release}/${name}`, import.meta.url));
+const read = (name, release) => readFileSync(pathOf(name, release), "utf8");
 const links = JSON.parse(read("links.json"));
 const backup = JSON.parse(read("backup.json"));
 
@@ -20,9 +22,9 @@ const hasCode = (page, code) =>
   until(page, "the editor has the text", async () => (await page.locator("#program-text, #answer-code textarea").inputValue()) === code);
 
 /** A run may differ from its digest only in a later model, and then the page says so. */
-async function assertShows(page, { shows = [], code }) {
+async function assertShows(page, { shows = [], code }, release) {
   for (const hasText of shows) await page.locator("main:not(.first-frame *)", { hasText }).first().waitFor();
-  if (code) await hasCode(page, read(code));
+  if (code) await hasCode(page, read(code, release));
 
   const notices = await page.locator(".warning[role=status], .trouble, #figure-error, #unapplied-edits li").allTextContents();
   assert.deepEqual(notices.filter((notice) => !notice.includes("was made with version")), []);
@@ -55,14 +57,16 @@ async function assertScenes(page, titles) {
   }
 }
 
-for (const [name, link] of Object.entries(links)) {
-  test(`a stored link opens: ${name}`, () =>
-    studying(link.url, async (page) => {
-      await assertShows(page, link);
-      if (link.faults !== undefined) await assertFaults(link.url, link.faults);
-      if (link.scenes) await assertScenes(page, link.scenes);
-      if (link.tiers) await assertTiers(link.url, link.tiers);
-    }));
+for (const release of RELEASES) {
+  for (const [name, link] of Object.entries(JSON.parse(read("links.json", release)))) {
+    test(`a link of ${release} opens: ${name}`, () =>
+      studying(link.url, async (page) => {
+        await assertShows(page, link, release);
+        if (link.faults !== undefined) await assertFaults(link.url, link.faults);
+        if (link.scenes) await assertScenes(page, link.scenes);
+        if (link.tiers) await assertTiers(link.url, link.tiers);
+      }));
+  }
 }
 
 test("an exported file reopens its run", () =>
@@ -82,6 +86,11 @@ test("an exported file reopens its run", () =>
       if (expected.address) assert.match(page.url(), expected.address);
     }
   }));
+
+test("a composed figure's text opens with all its parts", async () => {
+  const { output: link } = await faultline("link", pathOf("figure.md", "0.2.0"));
+  await studying(`#${link.trim()}`, (page) => assertShows(page, JSON.parse(read("links.json", "0.2.0")).composed));
+});
 
 test("a figure's text draws the figure", async () => {
   const { output: link } = await faultline("link", pathOf("figure.md"));
