@@ -192,7 +192,8 @@ pub fn files(folder: &str, names: &[&str]) -> Outcome<Vec<PathBuf>> {
 
 /// Whether one of these files tests the npm package.
 pub fn need_package(files: &[PathBuf]) -> bool {
-    files.iter().filter_map(|file| file.file_name()).any(|name| name.to_string_lossy().starts_with("package"))
+    let mut names = files.iter().filter_map(|file| file.file_name()).map(|name| name.to_string_lossy());
+    names.any(|name| name.starts_with("package") || name.starts_with("features"))
 }
 
 /// Whether one of these files runs in Firefox.
