@@ -1,4 +1,4 @@
-# Attaches the native command line, the npm package and the site archives to the release of a tag such as v0.1.0.
+# Attaches the native command line, the npm package and the site archives to the release of a tag such as v0.2.0.
 # The tag must name the version in Cargo.toml, which npm/package.json repeats. .github/actions/rust/action.yml pins the compiler.
 name: Release
 
