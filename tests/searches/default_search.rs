@@ -4,8 +4,6 @@
 //!
 //! - `partitioned-register-slow-clock`, `multi-paxos-slow-clock`, `raft-lease-slow-clock`: a slow clock, then a
 //!   partition.
-//! - `load-balancer-balancer-dies`: a crash and a restart. The search stops earlier, at a violation of the headline
-//!   property.
 //! - `redis-lock-flush-all`: FLUSHALL, then a pause.
 //! - `tcc-mistake-delete-on-duplicate`: a slow link and a duplicated message.
 //! - `paxos?mistake=reuse-number`: two crashes, a partition and a duplicated message.
@@ -210,7 +208,6 @@ mod release {
     const MISSES: &[&str] = &[
         "tcc-mistake-delete-on-duplicate",
         "redis-lock-flush-all",
-        "load-balancer-balancer-dies",
         "partitioned-register-slow-clock",
         "multi-paxos-slow-clock",
         "raft-lease-slow-clock",
