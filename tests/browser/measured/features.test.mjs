@@ -8,7 +8,7 @@ import { varied } from "../lib/benchmark.mjs";
 import { faultline } from "../lib/command.mjs";
 import { follow, share } from "../lib/laboratory.mjs";
 import { project } from "../lib/package.mjs";
-import { concluded, visiting } from "../lib/search.mjs";
+import { visiting } from "../lib/search.mjs";
 import { answer, paste } from "../lib/sql.mjs";
 
 const times = (count, make) => Array.from({ length: count }, (_, index) => make(index));
@@ -67,7 +67,8 @@ async function search(page, { target }) {
   await page.locator("#default-search, #search-diagram").first().waitFor();
   return async () => {
     await page.locator("#default-search:visible, #search-diagram:visible").first().click();
-    await concluded(page);
+    // After a counterexample, the page goes on with the other properties.
+    await page.locator(".trial, #result[aria-busy=false] .outcome").first().waitFor({ state: "attached" });
   };
 }
 
@@ -131,7 +132,7 @@ async function seconds(act) {
 
 for (const { name, unit, sizes, file, query = "", make, words, code, inPage, needsRasteriser } of features) {
   for (const size of varied(sizes)) {
-    test(`${name}, ${size} ${unit}`, async (context) => {
+    test(`${name} (${unit}: ${size})`, async (context) => {
       const text = make(size);
       if (file) await own.write(file, text);
       const target = file ? join(own.folder, file) + query : text;
