@@ -44,7 +44,7 @@ const filesOf = (entries) => entries.map(({ name }) => name).filter((name) => !n
 /** Tells the service worker that this version has shown the run in the address, unless some of its code is missing. */
 async function noteRun() {
   const { active } = await navigator.serviceWorker.ready;
-  if (!document.querySelector("#unavailable")) active?.postMessage({ version, shown: location.href });
+  if (!document.querySelector("#unavailable")) active?.postMessage({ version, shown: location.href, title: document.title });
 }
 
 async function keepPage() {

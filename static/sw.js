@@ -11,7 +11,7 @@ const isHashed = (address) => /-[0-9a-f]{16}/.test(address.slice(scope.length));
 const isPage = (address) => address.endsWith("/");
 /** An address as it is kept. No file or page depends on its query. */
 const plain = (address) => address.replace(/[?#].*/, "").replace(/\/index\.html$/, "/");
-/** The app is one page, so an empty entry records that a version has shown a run such as `#1/raft`. */
+/** The app is one page, so an entry with a title records that a version has shown a run such as `#1/raft`. */
 const runs = `${scope}opened/`;
 const runOf = (address) => {
   const route = plain(address) === scope && /#([^?]+)/.exec(address)?.[1];
@@ -28,16 +28,17 @@ const versions = async () => (await caches.keys()).filter((name) => name.startsW
 const match = (address, cacheName) => caches.match(address, { cacheName, ignoreVary: true });
 
 addEventListener("message", (event) => {
-  const { version, addresses, shown } = event.data;
+  const { version, addresses, shown, title } = event.data;
   if (!version) return;
-  if (shown) return event.waitUntil(keepRun(runOf(shown), version).catch(() => {}));
+  if (shown) return event.waitUntil(keepRun(runOf(shown), title, version).catch(() => {}));
   const own = [...new Set(addresses.map(plain))].filter((address) => address.startsWith(scope));
   // Storage may be full.
   event.waitUntil(keepAll(own, version).catch(() => false).then((isKept) => event.ports[0].postMessage(isKept)));
 });
 
-async function keepRun(run, version) {
-  if (run) await (await caches.open(begins + version)).put(run, new Response());
+async function keepRun(run, title, version) {
+  const markup = `<title>${title.replaceAll("&", "&amp;").replaceAll("<", "&lt;")}</title>`;
+  if (run) await (await caches.open(begins + version)).put(run, new Response(markup));
 }
 
 /** Files come before pages, which need them. Resolves to whether all are kept. */
@@ -129,8 +130,9 @@ async function page(request) {
   return response;
 }
 
-const keptIn = async (name) => (await (await caches.open(name)).keys()).map(({ url }) => url);
-const pagesIn = async (name) => (await keptIn(name)).filter(isPage);
+const isRun = (address) => address.startsWith(runs);
+/** Runs count as pages. */
+const pagesIn = async (name) => (await (await caches.open(name)).keys()).map(({ url }) => url).filter((it) => isPage(it) || isRun(it));
 
 /** A page that lists the kept ones. With status 503 it stands for one that is not kept. */
 async function savedPages(address, status) {
@@ -142,7 +144,8 @@ async function savedPages(address, status) {
   const items = await Promise.all(addresses.map(async (saved) => {
     // The title is markup already.
     const title = /<title>([^<]*)/.exec(await (await kept(saved)).text())?.[1].replace(/ · Faultline$/, "");
-    return `<li><a href="${saved}">${title}</a></li>`;
+    const link = isRun(saved) ? `${scope}#${saved.slice(runs.length).replaceAll("%2F", "/")}` : saved;
+    return `<li><a href="${link}">${title}</a></li>`;
   }));
   const heading = say("Saved pages", "已保存的页面");
   const title = status === 200 ? heading : say("This page is not saved for offline use", "这个页面没有保存，离线时无法打开");
@@ -165,7 +168,7 @@ async function forget(coming) {
 
   const later = new Set();
   for (const [index, name] of (await versions()).entries()) {
-    const pages = (await keptIn(name)).filter((address) => isPage(address) || address.startsWith(runs));
+    const pages = await pagesIn(name);
     if (index > 0 && pages.every((address) => later.has(address))) await caches.delete(name);
     pages.forEach((address) => later.add(address));
   }

@@ -95,7 +95,8 @@ fn messages_in_flight_are_not_copied_into_every_snapshot() {
     const BYTES_PER_EVENT_MAX: usize = 3_000;
 
     let _alone = ALONE.lock();
-    let link = Link::read("1/raft?latency=240h&until=2h", Catalogue(CATALOGUE)).ok().expect("a link");
+    let link = Link::read("1/raft?latency=240h&until=2h", Catalogue(CATALOGUE))
+        .unwrap_or_else(|bad| panic!("{}", bad.sentence()));
     let before = ALLOCATED.load(Ordering::Relaxed);
     let run = Run::within(link.scenario, Limits { events_max: EVENTS, ..Limits::default() });
     let allocated = ALLOCATED.load(Ordering::Relaxed) - before;

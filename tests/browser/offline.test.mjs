@@ -171,8 +171,8 @@ test("a new version takes over at once and whole, and the old one is kept while 
 
     // Only the old version has shown this run.
     site.down = true;
-    await page.goto("about:blank");
-    await page.goto(`${site.url}#1/2pc-all-yes`);
+    await page.goto(`${site.url}saved/`);
+    await page.locator('a[href$="#1/2pc-all-yes"]', { hasText: /commit/i }).click();
     await page.locator(".suggestions").waitFor();
     assert.equal(new URL(await module(page)).pathname, before);
 
