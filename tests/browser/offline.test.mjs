@@ -172,7 +172,7 @@ test("a new version takes over at once and whole, and the old one is kept while 
     // Only the old version has shown this run.
     site.down = true;
     await page.goto(`${site.url}saved/`);
-    await page.locator('a[href$="#1/2pc-all-yes"]', { hasText: /commit/i }).click();
+    await page.locator('a[href$="#1/2pc-all-yes"]', { hasText: "three databases" }).click();
     await page.locator(".suggestions").waitFor();
     assert.equal(new URL(await module(page)).pathname, before);
 
