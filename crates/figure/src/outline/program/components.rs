@@ -33,7 +33,12 @@ impl Source<'_> {
 
     /// Whether a request only fetches the ID that the next `INSERT` shows.
     fn is_id_of_insert(self, request: MessageIndex) -> bool {
-        let response = self.response_to(request).filter(|_| self.method(request) == "next_id");
+        // This is asked of every message, and looking for a response can read the rest of the run.
+        if self.method(request) != "next_id" {
+            return false;
+        }
+
+        let response = self.response_to(request);
         let Some(end) = response.and_then(|response| self.ends(response).next()) else { return false };
         let is_on_time = |message| !self.is_lost(message) && !is_late(self, message);
         response.into_iter().chain([request]).all(is_on_time)
