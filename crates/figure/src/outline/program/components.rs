@@ -67,13 +67,18 @@ impl Source<'_> {
     /// Whether a message needs no row: it only rearranges Redis servers and their clients after a failover, or the next
     /// statement's label tells of it.
     pub fn is_implied(self, message: MessageIndex) -> bool {
+        self.is_redis_handshake(message) || self.first_statement(message).is_some() || self.is_id_of_insert(message)
+    }
+
+    fn is_redis_handshake(self, message: MessageIndex) -> bool {
         let name = self.message(message).name;
+        if !self.is(name.from, Component::Redis) {
+            return false;
+        }
+
         let is_of_failover = self.is_fault(self.trigger_at_node(self.sent(message)));
         let is_resync = self.parent(message).is_some_and(|it| self.is(self.message(it).name.from, Component::Redis));
-        let is_handshake = is_of_failover || is_resync || ["psync", "switch-master"].contains(&name.kind);
-        (self.is(name.from, Component::Redis) && is_handshake)
-            || self.first_statement(message).is_some()
-            || self.is_id_of_insert(message)
+        is_of_failover || is_resync || ["psync", "switch-master"].contains(&name.kind)
     }
 
     /// The statement that travels with a `BEGIN` and shares its fate.
