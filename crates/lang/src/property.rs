@@ -91,11 +91,6 @@ impl Module {
         code.into_iter().filter_map(|op| if let Op::Field(name) = op { Some(name) } else { None }).collect()
     }
 
-    pub(crate) fn nodes_read_by(&self, property: &Property, nodes: &[NodeSpec]) -> Vec<u8> {
-        let read = (0..).zip(self.places_read_by(property, nodes)).filter(|(_, fields)| !fields.is_empty());
-        read.map(|(node, _)| node).collect()
-    }
-
     /// For each node, whether the property can read each of its fields, up to the last that it can.
     pub(crate) fn places_read_by(&self, property: &Property, nodes: &[NodeSpec]) -> Vec<Vec<bool>> {
         let names = self.fields_read_by(property);

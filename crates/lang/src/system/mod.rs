@@ -168,8 +168,14 @@ impl System {
         let reached = (0..=module.source.lines().count() as u16).map(|line| lines.contains(&line).into()).collect();
         let globals = globals.into_owned();
         let probes = Probes::of(&module, &nodes);
-        let observed_nodes = module.properties.iter().map(|it| module.nodes_read_by(it, &nodes)).collect();
-        let observed_places = module.properties.iter().map(|it| module.places_read_by(it, &nodes)).collect();
+        let mut observed_nodes = Vec::new();
+        let mut observed_places = Vec::new();
+        for property in &module.properties {
+            let places = module.places_read_by(property, &nodes);
+            let read = (0..).zip(&places).filter(|(_, fields)| !fields.is_empty());
+            observed_nodes.push(read.map(|(node, _)| node).collect());
+            observed_places.push(places);
+        }
         Ok(System {
             module,
             nodes,
