@@ -243,8 +243,8 @@
   /** Resolves once the user has gone to another link, and the app has heard of it. */
   const nextLink = () => new Promise((resolve) => addEventListener("hashchange", resolve, { once: true })).then(tick);
   const unavailable = () => say(
-    "This part of Faultline could not be downloaded. Offline, only what you have used before is available.",
-    "这部分内容下载失败。离线时只能使用之前用过的内容。",
+    "This part of Faultline is not saved for offline use, and could not be downloaded.",
+    "这部分内容没有离线保存，现在也无法下载。",
   );
 
   /** Matches once the app has rendered. */

@@ -96,7 +96,7 @@ test("a scenario's page that was opened once works offline, and another protocol
     await question(page).filter({ hasText: /coordinator/ }).waitFor();
     assert.equal(await page.locator("#unavailable").count(), 0);
     await follow(page, "1/3pc-all-yes");
-    await page.locator("#unavailable", { hasText: /Offline, only what you have used.*Saved pages/ }).waitFor();
+    await page.locator("#unavailable", { hasText: /is not saved for offline use.*Saved pages/ }).waitFor();
     site.down = false;
     await page.getByRole("button", { name: "Retry" }).click();
     await question(page).filter({ hasText: /third round/ }).waitFor();
