@@ -8,7 +8,7 @@ import { chunkFiles } from "./lib/chunks.mjs";
 import { faultline } from "./lib/command.mjs";
 import { address, apply, copied, press, question, section, share, unfold } from "./lib/laboratory.mjs";
 import { edit, editor, exampleLink, text } from "./lib/program.mjs";
-import { answered, found, visiting } from "./lib/search.mjs";
+import { answered, concluded, found, visiting } from "./lib/search.mjs";
 
 const desk = { viewport: { width: 1440, height: 900 }, permissions: ["clipboard-read", "clipboard-write"] };
 const charged = await exampleLink("pay.py?drop=bank:charge-reply:api");
@@ -164,4 +164,19 @@ test("a pasted Mermaid diagram becomes a program, a counterexample and a figure 
     for (const name of ["See it work", "Break it", "Fix it"]) await page.getByRole("button", { name }).first().waitFor();
     await address(page, /figure\.edits=3\./);
   }, desk);
+});
+
+test("a program that runs nothing or has no property is an input error, as on the command line", async () => {
+  for (const [change, problem] of [
+    [(source) => source.replace("def main", "def mian"), /^Input error: the program runs nothing/],
+    [(source) => source.replaceAll(/^@(always|eventually)\n/gm, ""), /^Input error: the program has no @always or @eventually property/],
+  ]) {
+    await visiting(await exampleLink("pay.py"), async (page) => {
+      const before = page.url();
+      await edit(page, change);
+      await page.waitForURL((url) => url.href !== before);
+      await page.locator("#default-search").click();
+      assert.match(await concluded(page), problem);
+    });
+  }
 });

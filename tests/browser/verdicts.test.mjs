@@ -3,7 +3,7 @@
 import { test } from "node:test";
 import assert from "node:assert/strict";
 import { address } from "./lib/laboratory.mjs";
-import { edit, exampleLink } from "./lib/program.mjs";
+import { exampleLink } from "./lib/program.mjs";
 import { concluded, openDetails, rows, verdicts, visiting } from "./lib/search.mjs";
 
 test("an edited assumption is searched, survives a reload, and moves the violation beyond the assumptions", async () => {
@@ -23,21 +23,6 @@ test("an edited assumption is searched, survives a reload, and moves the violati
     assert.equal(await page.locator(".assumed").innerText(), "Assumes no faults.");
     assert.match(await page.locator(".beyond").innerText(), /is violated with 1 fault/);
   });
-});
-
-test("a program that runs nothing or has no property is an input error, as on the command line", async () => {
-  for (const [change, problem] of [
-    [(source) => source.replace("def main", "def mian"), /^Input error: the program runs nothing/],
-    [(source) => source.replaceAll(/^@(always|eventually)\n/gm, ""), /^Input error: the program has no @always or @eventually property/],
-  ]) {
-    await visiting(await exampleLink("pay.py"), async (page) => {
-      const before = page.url();
-      await edit(page, change);
-      await page.waitForURL((url) => url.href !== before);
-      await page.locator("#default-search").click();
-      assert.match(await concluded(page), problem);
-    });
-  }
 });
 
 test("a cancelled search passes nothing", async () => {

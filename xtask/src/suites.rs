@@ -15,7 +15,7 @@
 //!   page.
 //! - `pages`: the front page, every chapter, every scenario's page, the manual, puzzles, offline use, scroll positions,
 //!   backups and redeployments.
-//! - `tools`: the history checker, the shop and the SQL page.
+//! - `tools`: the course, the history checker, the shop and the SQL page.
 //! - `npm`: the packed tarball, installed without a network. The tests compare its commands with the native ones, run
 //!   the GitHub Action's script and Pyright, and build and visit a blog with each set-up of `docs/guide/npm.md`.
 //! - `browsers`: the smoke tests and Live's sandboxes in Firefox; the themes and the notice in older browsers,
@@ -39,7 +39,6 @@ pub const SMOKE: &[&str] = &["development-server", "journeys"];
 
 /// The slow tier, on the development site: the digests and the main user journeys.
 pub const JOURNEYS: &[&str] = &[
-    "course",
     "digests",
     "drafts",
     "live",
@@ -164,7 +163,7 @@ pub const AREAS: &[Area] = &[
             "scroll",
         ]),
     },
-    Area { name: "tools", tests: Tests::Browser(&["history", "shop", "sql-page"]) },
+    Area { name: "tools", tests: Tests::Browser(&["course", "history", "shop", "sql-page"]) },
     Area { name: "npm", tests: Tests::Browser(&["package", "package-action", "package-blogs", "package-plugins"]) },
     Area { name: "browsers", tests: Tests::Browser(&["firefox", "older-browsers"]) },
     Area { name: "benchmarks", tests: Tests::Measured },
