@@ -245,6 +245,9 @@ fn release_site_tests(files: &[PathBuf]) -> Summary {
         if suites::need_package(files) { npm::pack() } else { Ok(()) }
     })?;
 
+    // Running the slow tier puts its own command line, which has no rasteriser, in the same place.
+    builds::compile(&[Build::Publisher])?;
+
     // One more than there are processors, because a test often waits for the next frame.
     let mut node = browser.run_tests(files, processors() + 1, &Program::OptimisedFaultline.path());
     runner::run(Tier::Release, "browser", &mut node)
