@@ -205,19 +205,16 @@ mod release {
     #[test]
     #[ignore = "release"]
     fn assuming_more_faults_finds_what_fewer_do() {
-        // Without a proof, only the sampler can find it, and it does so only with some seeds.
-        let finds = |faults: u8, seed: u64| {
-            let query = format!("assume.faults={faults}&seed={seed}");
-            let request = Request::of(&link_of(&design("stored-offset.py"), &query));
+        // Without a proof, only the timed runs can find it.
+        for query in ["assume.faults=1", "assume.faults=3"] {
+            let request = Request::of(&link_of(&design("stored-offset.py"), query));
             let mut options = Options { looks_beyond: false, ..Options::of(&request) };
             options.checker.work_max = 0;
-            headline(&Search::with(&request, options, KNOWN).expect("a search").run()) == Verdict::Violated
-        };
-
-        let seeds: Vec<u64> = (0..6).filter(|seed| finds(1, *seed)).collect();
-        assert!(!seeds.is_empty());
-        for seed in seeds {
-            assert!(finds(3, seed), "seed {seed}");
+            assert_eq!(
+                headline(&Search::with(&request, options, KNOWN).expect("a search").run()),
+                Verdict::Violated,
+                "{query}"
+            );
         }
     }
 }
