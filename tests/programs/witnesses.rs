@@ -205,16 +205,24 @@ mod release {
     #[test]
     #[ignore = "release"]
     fn assuming_more_faults_finds_what_fewer_do() {
-        // Without a proof, only the timed runs can find it.
         for query in ["assume.faults=1", "assume.faults=3"] {
-            let request = Request::of(&link_of(&design("stored-offset.py"), query));
-            let mut options = Options { looks_beyond: false, ..Options::of(&request) };
-            options.checker.work_max = 0;
-            assert_eq!(
-                headline(&Search::with(&request, options, KNOWN).expect("a search").run()),
-                Verdict::Violated,
-                "{query}"
-            );
+            assert_eq!(headline(&timed_runs("stored-offset.py", query)), Verdict::Violated, "{query}");
         }
+    }
+
+    #[test]
+    #[ignore = "release"]
+    fn a_fault_after_two_actions_is_found_at_other_latencies_and_seeds() {
+        for query in ["assume.faults=1&latency=3ms", "assume.faults=1&latency=20ms&seed=77"] {
+            assert_eq!(headline(&timed_runs("stored-offset.py", query)), Verdict::Violated, "{query}");
+        }
+    }
+
+    /// The default search without its proofs.
+    fn timed_runs(file: &str, query: &str) -> Verdicts {
+        let request = Request::of(&link_of(&design(file), query));
+        let mut options = Options { looks_beyond: false, ..Options::of(&request) };
+        options.checker.work_max = 0;
+        Search::with(&request, options, KNOWN).expect("a search").run()
     }
 }

@@ -51,7 +51,15 @@ mod timed_runs;
 mod walks;
 mod workload;
 
+use faultline_sim::fingerprint::{Hasher, hash_into};
+
 pub use coverage::{Coverage, KindCoverage, PropertyCoverage, PropertyResult};
 pub use options::Options;
 pub use report::{DefaultSearchReport, ExplainedCounterexample, Status};
 pub use search::Search;
+
+fn hash_of(value: &impl serde::Serialize) -> u64 {
+    let mut hasher = Hasher::fast();
+    hash_into(value, &mut hasher);
+    hasher.finish()
+}

@@ -3,15 +3,14 @@
 use super::candidate::Candidate;
 use super::execution::{Execution, Setup};
 use super::frontier::Frontier;
-use super::lengths;
 use super::sites::{Site, sites};
 use super::source::Source;
 use super::target::Target;
+use super::{hash_of, lengths};
 use faultline_scenario::assumptions::Breach;
 use faultline_scenario::durations::Durations;
 use faultline_sim::fault::Fault;
 use faultline_sim::fault_kind::FaultKind;
-use faultline_sim::fingerprint::{Hasher, hash_into};
 use faultline_sim::name::Anchor;
 use faultline_sim::partitions::Sides;
 use faultline_sim::time::{Instant, Span};
@@ -60,9 +59,13 @@ pub(super) struct Planner {
     beyond: Frontier,
     /// The classes of steps in the scenario's own run.
     usual: BTreeSet<u64>,
+    /// Hashes of those steps themselves.
+    own_steps: BTreeSet<u64>,
     /// A pair is tried once for each kind and target of the first fault, and kind and site of the second.
     /// The flag says whether the workload is postponed.
     paired: BTreeSet<(Section, Source, u64, u64, bool)>,
+    /// Hashes of what actions alone have caused: their number, the data that they leave, and the class of a step.
+    caused: BTreeSet<u64>,
     /// Hashes of a program's single faults, so that no length is tried twice.
     planned: BTreeSet<u64>,
     /// The [effects](lengths::effect) of the faults whose other lengths are planned.
@@ -83,7 +86,9 @@ impl Planner {
             beyond: Frontier::even(&kinds),
             kinds,
             usual: sites.iter().map(|site| site.class).collect(),
+            own_steps: sites.iter().map(|site| hash_of(&site.anchor)).collect(),
             paired: BTreeSet::new(),
+            caused: BTreeSet::new(),
             planned: BTreeSet::new(),
             varied: BTreeSet::new(),
             has_single_fault_proof: false,
@@ -155,9 +160,7 @@ impl Planner {
             return true;
         }
 
-        let mut hasher = Hasher::fast();
-        hash_into(&(&candidate.faults, candidate.ends, candidate.is_open), &mut hasher);
-        let is_new = self.planned.insert(hasher.finish());
+        let is_new = self.planned.insert(hash_of(&(&candidate.faults, candidate.ends, candidate.is_open)));
         section == Section::Singles || (is_new && !(self.has_single_fault_proof && is_model_checked(candidate.kind)))
     }
 
@@ -229,7 +232,7 @@ impl Planner {
         durations: &Durations,
     ) {
         let trace = execution.trace();
-        let sites = affected_sites(setup, candidate, execution);
+        let mut sites = affected_sites(setup, candidate, execution);
         if candidate.is_open {
             for ending in endings(setup, candidate, execution, &sites, durations) {
                 self.push(setup, ending);
@@ -243,9 +246,30 @@ impl Planner {
             }
         }
 
-        if !candidate.is_pair && self.scope.pairs && is_noticed(setup, candidate.kind) {
+        if !self.scope.pairs || !is_noticed(setup, candidate.kind) {
+            return;
+        }
+
+        if is_workload(setup, candidate) {
+            self.follow_actions(setup, candidate, execution, &mut sites);
+        }
+        if !candidate.is_pair {
             self.add_pairs(setup, section, candidate, execution, sites);
         }
+    }
+
+    /// Actions are no faults, but a bug may need several of them before its first fault. So the steps that they have caused
+    /// are taken from the sites, and each gets one more action or a fault, whenever the actions leave other data.
+    fn follow_actions(&mut self, setup: &Setup, first: &Candidate, execution: &Execution, sites: &mut Vec<Site>) {
+        let mut caused = Vec::new();
+        for site in std::mem::take(sites) {
+            if site.rank > 0 || self.own_steps.contains(&hash_of(&site.anchor)) {
+                sites.push(site);
+            } else if self.caused.insert(hash_of(&(first.faults.len(), execution.data(), site.class))) {
+                caused.push(site);
+            }
+        }
+        self.extend(setup, first, execution, &caused, 0);
     }
 
     fn add_lengths(&mut self, setup: &Setup, candidate: &Candidate, execution: &Execution, durations: &Durations) {
@@ -310,9 +334,13 @@ impl Planner {
         let target = fault.map_or(0, |fault| target_of(setup, fault));
         let key = |site: &Site| (section, first.kind, target, site.class, first.resumes.is_some());
         sites.retain(|site| site.rank == 0 && self.paired.insert(key(site)));
+        self.extend(setup, first, execution, &sites, UNRELATED_PENALTY);
+    }
 
+    /// Adds one more fault of each kind at each site. `usual_penalty` is for a class of step that occurs without `first`.
+    fn extend(&mut self, setup: &Setup, first: &Candidate, execution: &Execution, sites: &[Site], usual_penalty: u32) {
         let clients = &setup.space.assumptions.clients;
-        let target = self.scope.target(setup, execution, &sites);
+        let target = self.scope.target(setup, execution, sites);
         for kind in self.kinds.clone().into_iter().filter(|kind| is_noticed(setup, *kind)) {
             for (second, site) in target.faults(kind) {
                 if can_finish(setup) && is_redundant(setup, &second, site) {
@@ -324,7 +352,7 @@ impl Planner {
                 let is_promising = is_response && kind.kind == FaultKind::Crash;
                 let second = Candidate { is_promising, ..second };
 
-                let penalty = if self.usual.contains(&site.class) && !is_promising { UNRELATED_PENALTY } else { 0 };
+                let penalty = if self.usual.contains(&site.class) && !is_promising { usual_penalty } else { 0 };
                 let postponement = if first.resumes.is_some() { POSTPONED_PENALTY } else { 0 };
                 self.push(setup, second.after(first, penalty + postponement));
             }
@@ -355,6 +383,12 @@ impl Scope {
 /// before its plan does, so there only the order of the candidates matters.
 fn can_finish(setup: &Setup) -> bool {
     setup.is_program()
+}
+
+/// Whether it has only actions of a program, and no more than are free.
+fn is_workload(setup: &Setup, candidate: &Candidate) -> bool {
+    let actions = setup.space.actions_in(&candidate.faults);
+    can_finish(setup) && usize::from(actions) == candidate.faults.len() && actions <= setup.space.free_actions
 }
 
 fn section_of(setup: &Setup, candidate: &Candidate) -> Section {
@@ -398,15 +432,11 @@ fn affected_sites(setup: &Setup, candidate: &Candidate, execution: &Execution) -
 
 /// A hash of the faulty node, of a message's receiver, or of the sides of a partial partition.
 fn target_of(setup: &Setup, fault: &Fault) -> u64 {
-    let mut hasher = Hasher::fast();
     match fault {
-        Fault::Partition { groups, .. } if is_partial(setup, groups) && !can_finish(setup) => {
-            hash_into(groups, &mut hasher)
-        }
-        Fault::Reset { one, other, .. } => hash_into(&(one, other), &mut hasher),
-        _ => hash_into(&fault.node().or(fault.message().map(|message| message.to)), &mut hasher),
+        Fault::Partition { groups, .. } if is_partial(setup, groups) && !can_finish(setup) => hash_of(groups),
+        Fault::Reset { one, other, .. } => hash_of(&(one, other)),
+        _ => hash_of(&fault.node().or(fault.message().map(|message| message.to))),
     }
-    hasher.finish()
 }
 
 /// Nothing notices a jump of a clock that is never read.

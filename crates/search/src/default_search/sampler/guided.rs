@@ -12,10 +12,11 @@
 use super::draw::Draw;
 use super::random::Random;
 use super::variation::{Focus, Variation, meetings};
-use super::{LONG_SHARE, Sampler, identity, open_choices};
+use super::{LONG_SHARE, Sampler, open_choices};
 use crate::default_search::candidate::Candidate;
 use crate::default_search::choices::Occasion;
 use crate::default_search::execution::{Execution, Setup};
+use crate::default_search::hash_of;
 use crate::default_search::planner::Scope;
 use crate::default_search::sites::{Site, class_of, sites};
 use faultline_scenario::durations::Durations;
@@ -134,7 +135,7 @@ impl Guided {
         let mut attempts = (0..ATTEMPTS).filter_map(|_| variation.candidate());
         let candidate = attempts.find(|it| {
             let is_allowed = setup.space.contains(&it.faults) && (allows_long || !is_long(it, scope));
-            is_allowed && self.tried.insert(identity(it) ^ it.ends.as_micros())
+            is_allowed && self.tried.insert(hash_of(&it.faults) ^ it.ends.as_micros())
         });
         self.idle = if candidate.is_some() { 0 } else { self.idle + 1 };
         candidate

@@ -13,13 +13,13 @@ mod variation;
 use super::candidate::Candidate;
 use super::choices::Occasion;
 use super::execution::{Execution, Setup};
+use super::hash_of;
 use super::planner::Scope;
 use super::sites::{Site, sites};
 use super::source::Source;
 use draw::Draw;
 use faultline_scenario::durations::Durations;
 use faultline_sim::fault_kind::FaultKind;
-use faultline_sim::fingerprint::{Hasher, hash_into};
 use random::Random;
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -154,7 +154,7 @@ impl Sampler {
         let is_last = depth == order.len();
         let mut attempts = (0..ATTEMPTS)
             .filter_map(|_| if slot == Slot::Choice { draw.choice(&parent.choices) } else { draw.candidate(sources) });
-        attempts.find(|it| setup.space.contains(&it.faults) && (!is_last || self.tried.insert(identity(it))))
+        attempts.find(|it| setup.space.contains(&it.faults) && (!is_last || self.tried.insert(hash_of(&it.faults))))
     }
 
     /// Takes in the run of the latest candidate, and says whether its behaviour is new.
@@ -211,10 +211,4 @@ impl Sampler {
 
 fn open_choices(setup: &Setup, scope: Scope, run: &Execution) -> Rc<[Occasion]> {
     run.choices.iter().copied().filter(|occasion| occasion.is_open(setup, scope)).collect()
-}
-
-fn identity(candidate: &Candidate) -> u64 {
-    let mut hasher = Hasher::fast();
-    hash_into(&candidate.faults, &mut hasher);
-    hasher.finish()
 }

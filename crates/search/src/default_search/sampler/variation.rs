@@ -6,6 +6,7 @@ use crate::counterexample::TIMES;
 use crate::default_search::candidate::Candidate;
 use crate::default_search::choices::Occasion;
 use crate::default_search::execution::Setup;
+use crate::default_search::hash_of;
 use crate::default_search::races::PREEMPTIONS_MAX;
 use crate::default_search::sites::Site;
 use crate::default_search::source::Source;
@@ -13,7 +14,6 @@ use crate::fault_space::is_preemption;
 use faultline_program::preemption::{MILLIS_MAX, PREEMPT, is_database};
 use faultline_sim::fault::{Fault, InjectionPoint};
 use faultline_sim::fault_kind::FaultKind;
-use faultline_sim::fingerprint::{Hasher, hash_into};
 use faultline_sim::name::{Anchor, MessageName};
 use faultline_sim::time::{Instant, Span, TICK, TIME_MAX_MICROS};
 use faultline_sim::trace::{NodeId, StepKind, Trace};
@@ -74,9 +74,7 @@ pub(super) fn meetings(setup: &Setup, trace: &Trace) -> Vec<Meeting> {
             for &(first, at, delivered) in arrivals.iter().rev().take(MEETING_DISTANCE) {
                 let first: MessageName = first;
                 if step.at.since(at) <= window && (first.from != name.from || second.sent < delivered) {
-                    let mut hasher = Hasher::fast();
-                    hash_into(&(first, name), &mut hasher);
-                    meetings.push(Meeting { node, at, statements: hasher.finish() });
+                    meetings.push(Meeting { node, at, statements: hash_of(&(first, name)) });
                 }
             }
             arrivals.push((name, step.at, position));
