@@ -213,7 +213,10 @@ mod release {
         "raft-lease-slow-clock",
     ];
 
-    /// Likewise for the deliberate mistakes.
+    /// Those where it ends at a violation of the headline property, and finds the known one only if it keeps going.
+    const FOUND_LATER: &[&str] = &["load-balancer-balancer-dies"];
+
+    /// The deliberate mistakes that it does not find.
     const MISSED_MISTAKES: [&str; 4] = [
         "paxos?mistake=reuse-number",
         "multi-paxos?mistake=change-at-once",
@@ -232,11 +235,10 @@ mod release {
         }
     }
 
-    fn is_rediscovered(listed: Listed, known: &[&str]) -> bool {
+    fn without_faults(listed: Listed) -> Request {
         let mut link = Link { scenario_spec: Some(listed.scenario_spec), ..Link::of(listed.scenario()) };
         link.scenario.faults.clear();
-        // A counterexample of the headline property would end the search before it finds another's.
-        finds(&Request { keeps_going: !known.contains(&listed.scenario_spec.about), ..Request::of(&link) }, known)
+        Request::of(&link)
     }
 
     /// Whether the search violates one of these properties, inside or beyond the assumptions.
@@ -281,12 +283,27 @@ mod release {
     #[ignore = "release"]
     fn the_default_search_rediscovers_the_violations_of_the_catalogue() {
         let scenarios = KNOWN.scenarios().map(|listed| (listed, known_violations(listed)));
-        let scenarios: Vec<_> = scenarios.filter(|(_, known)| !known.is_empty()).collect();
-        let missed = scenarios.iter().filter(|(listed, known)| !is_rediscovered(*listed, known));
-        let missed: Vec<&str> = missed.map(|(listed, _)| listed.scenario_spec.id).collect();
-        assert_eq!(missed, MISSES);
+        let scenarios = scenarios.filter(|(_, known)| !known.is_empty());
+        let mut missed = Vec::new();
+        let mut found_later = Vec::new();
+        for (listed, known) in scenarios {
+            let request = without_faults(listed);
+            if finds(&request, &known) {
+                continue;
+            }
+            if !known.contains(&listed.scenario_spec.about) && finds(&Request { keeps_going: true, ..request }, &known)
+            {
+                found_later.push(listed.scenario_spec.id);
+            } else {
+                missed.push(listed.scenario_spec.id);
+            }
+        }
+
+        assert_eq!((&missed[..], &found_later[..]), (MISSES, FOUND_LATER));
         let documented = include_str!("../../docs/internals/search-algorithms.md");
-        assert!(MISSES.iter().all(|id| documented.contains(id)), "docs/internals/search-algorithms.md lacks a miss");
+        for id in MISSES.iter().chain(FOUND_LATER) {
+            assert!(documented.contains(id), "docs/internals/search-algorithms.md lacks {id}");
+        }
     }
 
     #[test]
