@@ -4,6 +4,7 @@ use crate::process::{Outcome, command, find, output, root, run, say, target};
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
+use std::sync::Mutex;
 
 pub const WASM_TARGET: &str = "wasm32-unknown-unknown";
 
@@ -72,6 +73,10 @@ impl NpmTool {
 }
 
 pub fn install_target() -> Outcome {
+    // Builds run side by side, and rustup fails if it downloads one component twice at once.
+    static INSTALLING: Mutex<()> = Mutex::new(());
+    let _turn = INSTALLING.lock();
+
     let sysroot = output(command("rustc").args(["--print", "sysroot"]))
         .ok_or("`rustc` cannot be run. Install Rust from https://rustup.rs first.")?;
     if Path::new(sysroot.trim()).join("lib/rustlib").join(WASM_TARGET).join("lib").is_dir() {
