@@ -3,7 +3,7 @@
 use crate::costs::Tier;
 use crate::process::{Outcome, cargo_with, command, find, root, run, say, target};
 use crate::runner::{self, Summary};
-use crate::tools::Program;
+use crate::tools::{self, Program};
 use crate::{browser, files, packages, phases, server, suites};
 use std::env;
 use std::ffi::OsString;
@@ -42,6 +42,7 @@ pub fn test() -> Summary {
 
 /// Returns a PATH with Trunk and wasm-bindgen.
 fn install() -> Outcome<OsString> {
+    tools::install_target()?;
     let trunk = packages::install_from_conda_forge("trunk", &[PACKAGE])?;
     if trunk.is_none() && find("trunk").is_none() {
         return Err("Trunk is missing. Install it, or micromamba, with which the tests install it.".to_owned());
