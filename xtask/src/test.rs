@@ -80,7 +80,7 @@ impl Selection {
             (Build::QuickTests, self.quick),
             (Build::SlowTests, self.needs_slow_program()),
             (Build::ReleaseModules, has_release_site),
-            (Build::Publisher, has_release_site),
+            (Build::Publisher, has_release_site || self.checks.contains(&Check::Trunk)),
             (Build::NpmModule, suites::need_package(&self.files)),
         ];
         builds.into_iter().filter(|(_, is_needed)| *is_needed).map(|(build, _)| build).collect()
