@@ -1,4 +1,5 @@
-//! The lines of an older program that still run, but mean something else now. What is refused now has its own error.
+//! The lines of an older program that still run, but mean something else now. What is refused now is [upgraded](crate::upgraded), or has
+//! its own error.
 
 use crate::bytecode::{Comparison, Unary};
 use crate::compiler::Compilation;
@@ -132,21 +133,26 @@ const CHANGES: &[Change] = &[
 
 /// The lines whose meaning has changed since this version of the language, each with its notice. The source may have errors.
 pub fn changed_lines(source: &str, version: u16) -> Vec<(u16, Text)> {
-    let block = Compilation::of(source).block;
-    let program = Program { statements: statements(&block), expressions: expressions(&block) };
-
     let mut lines = Vec::new();
-    for expression in &program.expressions {
-        let Some((name, arguments)) = expression.call() else { continue };
-        let call = Call { program: &program, expression, name, arguments };
+    calls(&Compilation::of(source).block, |call| {
         for change in CHANGES.iter().filter(|change| change.since > version) {
-            let is_named = change.names.is_empty() || change.names.split(' ').any(|own| own == name);
-            if is_named && (change.applies)(&call) {
+            let is_named = change.names.is_empty() || change.names.split(' ').any(|own| own == call.name);
+            if is_named && (change.applies)(call) {
                 lines.push((call.callee().at.line, change.notice.clone()));
             }
         }
-    }
+    });
     lines
+}
+
+/// Visits every call of a program.
+pub(crate) fn calls(block: &Block, mut visit: impl FnMut(&Call)) {
+    let program = Program { statements: statements(block), expressions: expressions(block) };
+    for expression in &program.expressions {
+        if let Some((name, arguments)) = expression.call() {
+            visit(&Call { program: &program, expression, name, arguments });
+        }
+    }
 }
 
 /// Variables count by name, whatever their function. In doubt a line gets its notice.
@@ -155,11 +161,11 @@ struct Program<'a> {
     expressions: Vec<&'a Expression>,
 }
 
-struct Call<'a> {
+pub(crate) struct Call<'a> {
     program: &'a Program<'a>,
     expression: &'a Expression,
-    name: &'a str,
-    arguments: &'a [Argument],
+    pub name: &'a str,
+    pub arguments: &'a [Argument],
 }
 
 impl<'a> Program<'a> {
@@ -242,7 +248,7 @@ impl<'a> Program<'a> {
 }
 
 impl Call<'_> {
-    fn callee(&self) -> &Expression {
+    pub fn callee(&self) -> &Expression {
         if let Form::Call(callee, _) = &self.expression.form { callee } else { self.expression }
     }
 
@@ -279,7 +285,7 @@ impl Call<'_> {
         class == Some(component) && !self.is_own()
     }
 
-    fn is_on_redis(&self) -> bool {
+    pub fn is_on_redis(&self) -> bool {
         let is_database = |receiver| receiver == "tx" || self.program.is_made_by(receiver, |maker| maker == "Database");
         matches!(self.callee().form, Form::Attribute(..))
             && self.program.expressions.iter().any(|it| it.name() == Some("Redis"))

@@ -13,6 +13,16 @@ pub struct Location {
 
 impl Location {
     pub(crate) const START: Location = Location { line: 1, column: 1, length: 0 };
+
+    /// The text with this range replaced. A range beyond the text is at its end, and one in a component has no place.
+    pub fn replaced(self, text: &str, replacement: &str) -> Option<String> {
+        let lines_before = text.split_inclusive('\n').take(usize::from(self.line).checked_sub(1)?);
+        let advance = |from: usize, characters: u16| {
+            from + text[from..].chars().take(characters.into()).map(char::len_utf8).sum::<usize>()
+        };
+        let start = advance(lines_before.map(str::len).sum(), self.column.checked_sub(1)?);
+        Some([&text[..start], replacement, &text[advance(start, self.length)..]].concat())
+    }
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]

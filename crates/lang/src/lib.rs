@@ -18,7 +18,7 @@
 //! The built-in [`Component`]s (`Redis`, `Queue` and `Database`) are written in the language itself, in `library/`.
 //! `Database` runs on the engines of `faultline-database`. [`limits`] bounds what any program can use.
 //!
-//! The rest serves tools: [`Lints`] for warnings, [`changed_lines`] for older programs, [`Inspector`] for a catalogue program's cards, [`tracing`] for
+//! The rest serves tools: [`Lints`] for warnings, [`changed_lines`] and [`upgraded`] for older programs, [`Inspector`] for a catalogue program's cards, [`tracing`] for
 //! explanations, [`weakenings`] for mutation testing, and [`Interface`] for exercises.
 
 #[macro_use]
@@ -45,6 +45,7 @@ mod system;
 #[cfg(test)]
 mod tests;
 pub mod tracing;
+mod upgrade;
 mod view;
 
 pub use bytecode::{Module, Property, PropertyKind, Symbol};
@@ -72,6 +73,7 @@ pub use syntax::lexer::normalize;
 pub use system::{
     Argument, Assumed, Changes, Field, NodeSpec, Parameter, ParameterKind, Simplifications, Snapshot, System,
 };
+pub use upgrade::upgraded;
 pub use view::{View, ViewKind};
 
 /// The version of the language. It changes only if a released program would behave differently.

@@ -66,6 +66,12 @@ pub fn changed_lines(source: &str, version: u16) -> Vec<(u16, Text)> {
     faultline_lang::changed_lines(source, version)
 }
 
+/// The source in today's language, if it was written for this version and its upgrade is mechanical.
+#[inline(never)]
+pub fn upgraded(source: &str, version: u16) -> Option<String> {
+    faultline_lang::upgraded(source, version)
+}
+
 /// A user's program with a catalogue program's cards and arrow labels.
 pub(crate) fn labelled(user: &dyn Protocol, labels: &'static Description) -> Option<&'static dyn Protocol> {
     let source = user.source()?.text();

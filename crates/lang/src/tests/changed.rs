@@ -1,7 +1,7 @@
 //! Which lines of a program of version 1 get a notice.
 
 use super::with_main;
-use crate::{VERSION, changed_lines};
+use crate::{VERSION, changed_lines, errors, upgraded};
 
 const NODES: &str = "\
     \x20   sent = durable([])
@@ -75,5 +75,36 @@ fn a_line_that_means_the_same_has_none() {
     }
     for component in ["Queue(to=b)", "Redis(persist=True, appendfsync='always')", "assume(ordered=[redis])"] {
         assert_eq!(notices(&format!("{}other = {component}", with_main("pass", NODES))), [""; 0], "{component}");
+    }
+}
+
+#[test]
+fn a_call_with_the_old_arguments_is_upgraded_once() {
+    for (old, new) in [
+        ("redis.zadd('k', '锁', 100)", "redis.zadd('k', {'锁': 100})"),
+        ("redis.zadd('k', (1, 2), min(3, 4), True)", "redis.zadd('k', {(1, 2): min(3, 4)}, nx=True)"),
+        ("redis.zadd(key='k', member='m', score=1, nx=True)", "redis.zadd('k', {'m': 1}, nx=True)"),
+        ("redis.zadd(\n'k', # why\n'm',\n1,\n)", "redis.zadd(\n'k', # why\n{'m':\n1},\n)"),
+        ("redis.zadd('k', 'm', redis.incr('n', by=2))", "redis.zadd('k', {'m': redis.incr('n', amount=2)})"),
+        ("redis.pipeline().lrem('k', 'v')", "redis.pipeline().lrem('k', 0, 'v')"),
+        ("redis.set('k', 1, True, ms(5))", "redis.set('k', 1, nx=True, px=ms(5))"),
+        ("redis.hset('k', field='f', value=1)", "redis.hset('k', key='f', value=1)"),
+        ("redis.sadd(key='k', member=1)", "redis.sadd('k', 1)"),
+        ("redis.lmove(source='a', destination='b')", "redis.lmove(first_list='a', second_list='b')"),
+        ("redis.zrangebyscore('k', 0, 9, 1)", "redis.zrangebyscore('k', 0, 9, start=0, num=1)"),
+        ("redis.zrangebyscore('k', high=9, limit=1)", "redis.zrangebyscore('k', max=9, start=0, num=1)"),
+    ] {
+        let [old, new] = [old, new].map(|body| with_main(body, NODES));
+        assert_eq!(upgraded(&old, 1).as_ref(), Some(&new));
+        assert_eq!((errors(&new), upgraded(&new, 1), upgraded(&old, VERSION)), (vec![], None, None), "{new}");
+    }
+}
+
+#[test]
+fn other_calls_are_not_upgraded() {
+    for body in
+        ["redis.set('k', 1, 30)", "b.exists(key=1)", "[2, 1].sort(key=str)", "redis.zadd('k', score=1, member='m')"]
+    {
+        assert_eq!(upgraded(&with_main(body, NODES), 1), None, "{body}");
     }
 }
