@@ -18,6 +18,11 @@ export function remember(key, value, id = chapter) {
   store(`chapter.${id}`, place);
 }
 
+export function rememberGuess(option, id = chapter, at = Date.now()) {
+  remember("option", option, id);
+  remember("guessed", at, id);
+}
+
 /** Puts words at the end of the list that the front page reads (src/ui/page/visited.rs). */
 function note(...words) {
   const others = read("opened").split(" ").filter((word) => word && !words.includes(word));

@@ -1,6 +1,6 @@
 // The stages that tell a run: how it goes, the guess, the cure.
 
-import { recall, remember } from "./memory.js";
+import { recall, remember, rememberGuess } from "./memory.js";
 import { all, press, reveal, scrollToTopOf } from "./page.js";
 
 /** Leads through the sentences of a stage, and then to the next stage. Gives what goes to a sentence by its place. */
@@ -55,7 +55,7 @@ export function guess(stage) {
   }
   function choose(option) {
     show(option);
-    remember("option", option?.dataset.option ?? -1);
+    rememberGuess(option?.dataset.option ?? -1);
     go(option ? 1 : 0);
     (option ? stage.querySelector("[data-next]") : options[0]).focus({ preventScroll: true });
   }

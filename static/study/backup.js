@@ -1,12 +1,12 @@
 // The backup's format (docs/guide/course.md#backup): a JSON object with `"faultline-progress": 1` and these sections, which map IDs to records.
 // - `exercises`, `puzzles`, `cards`: as in progress.js.
 // - `read`: empty records. The ID is `stop/<id>` for a stop that was opened, or `read/<id>` for a chapter that was read.
-// - `guesses`: `option`, the index of the guess in the chapter's file, from 0.
+// - `guesses`: `option`, the index of the guess in the chapter's file, from 0, and `at`, its time in milliseconds.
 // - `drafts`: the `text` of a program, SQL, a history or a talk, and `code`: the first line of its record (crates/state/src/drafts).
 
 import { readWords, restoreRead } from "../chapter/memory.js";
 import { withStorage } from "../chapter/page.js";
-import { KINDS, VERSION, guessIn, ids, mergeRecord, recall, rememberGuess, storedIds } from "./progress.js";
+import { KINDS, VERSION, guessIn, guessRecord, ids, mergeGuess, mergeRecord, recall, storedIds } from "./progress.js";
 
 /**
  * @typedef {object} Section
@@ -25,11 +25,12 @@ const drafts = () =>
     return [id, { code, text: lines.join("\n") }];
   });
 
-/** A draft that has changed since the backup stays beside the restored one. @type {Section["add"]} */
+/** A draft whose text, faults or figure have changed since the backup stays beside the restored one. @type {Section["add"]} */
 function addDraft(id, draft) {
   if (!/^\d{1,15}$/.test(id) || typeof draft?.text !== "string" || typeof draft.code !== "string") return false;
   const own = new Map(drafts());
-  if ([...own.values()].some(({ text }) => text === draft.text)) return true;
+  const settings = (/** @type {string} */ code) => code.replace(/^earlier /, "");
+  if ([...own.values()].some(({ code, text }) => text === draft.text && settings(code) === settings(draft.code))) return true;
 
   let edited = Number(id);
   while (own.has(`${edited}`)) edited += 1;
@@ -49,8 +50,8 @@ const records = (kind) => ({
 const SECTIONS = {
   ...Object.fromEntries(KINDS.map((kind) => [kind, records(kind)])),
   guesses: {
-    entries: () => storedIds("faultline.chapter.").filter((id) => guessIn(id) >= 0).map((id) => [id, { option: guessIn(id) }]),
-    add: (id, guess) => Number.isSafeInteger(guess?.option) && guess.option >= 0 && rememberGuess(id, guess.option),
+    entries: () => storedIds("faultline.chapter.").filter((id) => guessIn(id) >= 0).map((id) => [id, guessRecord(id)]),
+    add: mergeGuess,
   },
   read: { entries: () => readWords().map((word) => [word, {}]), add: restoreRead },
   drafts: { entries: drafts, add: addDraft },

@@ -1,13 +1,13 @@
 // The interview path's three views. The fragment names one: `path` or `path/<stop>`, `cards` or `cards/<deck>`, or `mistakes`.
 // A stop's ID alone leads to its page, and `continue` to the next unread one.
 
-import { isNoted, readWords } from "../chapter/memory.js";
+import { isNoted, readWords, rememberGuess } from "../chapter/memory.js";
 import { scrollToTopOf } from "../chapter/page.js";
 import { element } from "../editor/reference.js";
 import { backupForm } from "./backup-form.js";
 import { say } from "./controls.js";
 import { find, findAll } from "./page.js";
-import { guessIn, recall, remember, rememberGuess } from "./progress.js";
+import { guessIn, guessRecord, recall, remember } from "./progress.js";
 import "./save-offline.js";
 
 /** A second tap so soon after the first is part of a double tap. */
@@ -147,13 +147,13 @@ function answer(known) {
   const card = round[place];
   const id = idOf(card);
   if (card.dataset.guess) {
-    const before = guessIn(id);
-    undoings.push(() => rememberGuess(id, before));
-    if (known) rememberGuess(id, Number(card.dataset.right));
+    const before = guessRecord(id);
+    undoings.push(() => rememberGuess(before.option, id, before.at ?? 0));
+    if (known) rememberGuess(Number(card.dataset.right), id);
   } else {
     const before = recall("cards", id);
     undoings.push(() => remember("cards", id, before));
-    remember("cards", id, { known });
+    remember("cards", id, { known, at: Date.now() });
   }
   place += 1;
   showProgress();

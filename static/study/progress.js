@@ -11,7 +11,7 @@ import { requestPersistence } from "../editor/persistence.js";
  *   `models` has the version of the language that each of them, and then `answer`, was written for; 1 if it is missing.
  *   Only an exercise from a link has the last two, and its ID is a hash of its file.
  * @property {{ faults?: number }} puzzles The fewest with which the reader has solved it.
- * @property {{ known?: boolean }} cards
+ * @property {{ known?: boolean, at?: number }} cards The latest result, and its time in milliseconds.
  */
 /** @typedef {keyof Records} Kind */
 
@@ -38,8 +38,15 @@ const VALID = {
     link: text(value?.link),
   }),
   puzzles: (value) => ({ faults: count(value?.faults) }),
-  cards: (value) => ({ known: typeof value?.known === "boolean" ? value.known : undefined }),
+  cards: (value) => ({ known: typeof value?.known === "boolean" ? value.known : undefined, at: count(value?.at) }),
 };
+
+/**
+ * A result without a time is older than any with one. If neither has one, the backup's is the older.
+ * @param {{ at?: number }} imported
+ * @param {{ at?: number }} own
+ */
+const isLater = (imported, own) => (imported.at ?? 0) > (own.at ?? 0);
 
 /** Neither record loses anything. @type {{ [K in Kind]: (own: Records[K], imported: Records[K]) => Records[K] }} */
 const MERGED = {
@@ -53,7 +60,7 @@ const MERGED = {
     link: own.link ?? imported.link,
   }),
   puzzles: (own, imported) => ({ faults: Math.min(own.faults ?? Infinity, imported.faults ?? Infinity) }),
-  cards: (own, imported) => ({ known: imported.known ?? own.known }),
+  cards: (own, imported) => (own.known === undefined || (imported.known !== undefined && isLater(imported, own)) ? imported : own),
 };
 
 /** What could not be stored still holds until the page is left. @type {Map<string, string>} */
@@ -151,11 +158,22 @@ export function withModels(record, model) {
 export const guessIn = (chapter) => Number(chapters.recall("option", chapter) ?? -1);
 
 /**
- * Returns whether the browser has stored the guess.
+ * The guess in a chapter, with its time if that is known.
  * @param {string} chapter
- * @param {number} option
  */
-export function rememberGuess(chapter, option) {
-  chapters.remember("option", option, chapter);
+export const guessRecord = (chapter) => ({ option: guessIn(chapter), at: Number(chapters.recall("guessed", chapter)) || undefined });
+
+/**
+ * Merges a guess from a backup into the reader's own. Returns whether the browser has the later one.
+ * @param {string} chapter
+ * @param {any} value
+ */
+export function mergeGuess(chapter, value) {
+  const option = count(value?.option);
+  const at = count(value?.at);
+  if (option === undefined) return false;
+  if (guessIn(chapter) >= 0 && !isLater({ at }, guessRecord(chapter))) return true;
+
+  chapters.rememberGuess(option, chapter, at ?? 0);
   return guessIn(chapter) === option;
 }
