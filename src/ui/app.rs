@@ -121,7 +121,7 @@ pub fn App() -> Html {
     let page = match &state.route {
         Route::Front => front(&app),
         Route::Scenario if state.is_composed_embed() => html! { <main>{ live::stage(&app) }</main> },
-        Route::Scenario => html! { <ScenarioPage app={app.clone()} /> },
+        Route::Scenario | Route::Uncompiled(_) => html! { <ScenarioPage app={app.clone()} /> },
         Route::Comparison(comparison) => {
             html! { <ComparisonPage app={app.clone()} comparison={*comparison} /> }
         }
@@ -185,7 +185,7 @@ fn title(state: &State) -> String {
         Route::Shop(_) => faultline_shop::QUESTION,
         Route::Sql(_) => CHECK_SQL,
         Route::History(_) => history::QUESTION,
-        Route::Front | Route::InvalidLink { .. } => return name,
+        Route::Front | Route::Uncompiled(_) | Route::InvalidLink { .. } => return name,
     };
     format!("{} · {name}", question.in_language(state.language))
 }

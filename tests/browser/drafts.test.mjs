@@ -1,5 +1,5 @@
 // No work is lost: drafts, answers, figure edits and talks across pastes, links, reloads and tabs.
-// crates/state/src/drafts/tests.rs runs many more random sessions without a browser.
+// crates/state/src/drafts/tests.rs and playground/tests.rs run many more random sessions without a browser.
 
 import { test } from "node:test";
 import assert from "node:assert/strict";
@@ -26,13 +26,17 @@ async function reload(page) {
 }
 
 /** Pastes over the whole text, or cuts it. */
-async function replaceAll(page, pasted) {
+async function paste(page, pasted) {
   await editor(page).press("ControlOrMeta+a");
   await editor(page).evaluate((element, pasted) => {
     const clipboardData = new DataTransfer();
     clipboardData.setData("text/plain", pasted);
     element.dispatchEvent(new ClipboardEvent(pasted ? "paste" : "cut", { clipboardData, bubbles: true, cancelable: true }));
   }, pasted);
+}
+
+async function replaceAll(page, pasted) {
+  await paste(page, pasted);
   await shows(page, pasted);
 }
 
@@ -192,6 +196,50 @@ test("a seeded session of typing, pasting, cutting, links and reloads loses noth
     assert.equal(new Set(taken).size, 6, "the session takes every kind of step");
   });
 });
+
+test("a diagram is one draft, whose figure survives other answers, another design and the same paste", () =>
+  visiting("1/own", async (page) => {
+    const diagram = "sequenceDiagram\n  Shop->>Bank: charge\n  Bank-->>Shop: paid\n";
+    await paste(page, diagram);
+    await page.locator("#step-twice").selectOption("1");
+    await figureEditor(page);
+    await write(page, "#figure-title", "Ours");
+    await page.locator("#close-sharing").click();
+    for (const step of ["", "1"]) await page.locator("#step-twice").selectOption(step);
+    await titled(page, "Ours");
+    assert.equal((await backedUp(page)).length, 1);
+
+    await replaceAll(page, design(1));
+    await titled(page, "Design 1");
+    await address(page, /^#1\/own\?(picture=\w+&)?model=\d+&code=/);
+    await page.locator("#undo-program").click();
+    await titled(page, "Ours");
+
+    await page.locator("#programs").selectOption({ label: "New program" });
+    await paste(page, diagram);
+    await titled(page, "Ours");
+    await reload(page);
+    assert.equal(await page.locator("#step-twice").inputValue(), "1");
+    await page.locator("#show-diagram").click();
+    await shows(page, diagram);
+    assert.equal((await backedUp(page)).length, 2);
+  }, { picture: null }));
+
+test("a backup adds a draft that differs only in its figure, and keeps the later result of a flashcard and a guess", () =>
+  studying("course/", async (page) => {
+    const backup = (figure, at, result) => ({
+      "faultline-progress": 1,
+      drafts: { 5: { code: `1/own?figure.hide=${figure}`, text: design(1) } },
+      cards: { "stop.tcc": { known: result, at } },
+      guesses: { "2pc": { option: Number(result), at } },
+    });
+    const merged = await page.evaluate(async ([url, backups]) => {
+      const { merge, exported } = await import(url);
+      return backups.map((backup) => (merge(JSON.stringify(backup)), JSON.parse(exported())));
+    }, [`${site.url}study/backup.js`, [backup("a", 20, true), backup("a", 10, false), backup("b", undefined, false), backup("a", 30, false)]]);
+    const results = merged.map(({ drafts, cards, guesses }) => [Object.keys(drafts).length, cards["stop.tcc"].known, guesses["2pc"].option]);
+    assert.deepEqual(results, [[1, true, 1], [1, true, 1], [2, true, 1], [2, false, 0]]);
+  }));
 
 test("the edits of a figure survive showing it unedited and a reload", () =>
   visiting("1/2pc-coordinator-dies", async (page) => {

@@ -4,6 +4,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { deflateSync } from "node:zlib";
 import { answer, paste, studying } from "./lib/course.mjs";
+import { address } from "./lib/laboratory.mjs";
+import { edit } from "./lib/program.mjs";
 import { idle, until } from "./lib/wait.mjs";
 
 const PROGRAM = `class App(Node):
@@ -76,6 +78,39 @@ for (const [kind, refused, line] of [
       await hasText(page, refused);
     }));
 }
+
+const SCHEDULE = `"""Our schedule"""
+class Producer(Node):
+    @action
+    def enqueue(self):
+        redis.zadd("schedule", "job", 100)
+producer, redis = Producer(), Redis()
+`;
+const scheduleLink = (program) => `#1/own?do=producer@8ms:enqueue&figure.hide=redis&model=1&code=${packed(program)}`;
+
+test("an old link whose upgrade is mechanical runs with its faults", () =>
+  studying(scheduleLink(SCHEDULE), async (page) => {
+    await hasText(page, SCHEDULE.replace('"job", 100', '{"job": 100}'));
+    await page.locator("h1", { hasText: "Our schedule" }).waitFor();
+    await address(page, /do=producer@8ms:enqueue/);
+  }));
+
+test("an old link that needs a correction shows no run, and keeps its faults and its figure through a reload", () => {
+  const refused = `${SCHEDULE.replace("zadd", "hset")}class Other(Node):\n    def __str__(self): pass\n`;
+  return studying(scheduleLink(refused), async (page) => {
+    await page.locator(".no-run").waitFor();
+    assert.doesNotMatch(await page.locator("main:not(.first-frame *)").innerText(), /Holds in this run|SEND_KEY/);
+    assert.equal(await page.locator("#share, #edit-figure").count(), 0);
+
+    await typeAtStart(page, "# Moved\n");
+    await idle(page);
+    await page.reload();
+    await hasText(page, `# Moved\n${refused}`);
+    await edit(page, (source) => source.replace("__str__", "describe"));
+    await page.locator("h1", { hasText: "Our schedule" }).waitFor();
+    await address(page, /do=producer@8ms:enqueue.*model=2&figure.hide=redis/);
+  });
+});
 
 test("an old answer has the notice until it is dismissed, and keeps it as an earlier answer", () =>
   studying("course/charge-once/", async (page) => {

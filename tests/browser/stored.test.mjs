@@ -6,7 +6,7 @@ import { test } from "node:test";
 import { fileURLToPath } from "node:url";
 import { faultline } from "./lib/command.mjs";
 import { answer, studying } from "./lib/course.mjs";
-import { follow, question } from "./lib/laboratory.mjs";
+import { address, follow, question, unfold } from "./lib/laboratory.mjs";
 import { dropped } from "./lib/mouse.mjs";
 import { site } from "./lib/stage.mjs";
 import { until } from "./lib/wait.mjs";
@@ -138,15 +138,47 @@ async function assertProgress(page) {
   assert.equal(await page.getByLabel("Isolation level", { exact: true }).inputValue(), "read-committed");
 }
 
-test("stored drafts and progress open", () =>
-  studying("course/", async (page) => {
-    await page.evaluate((items) => Object.assign(localStorage, items), JSON.parse(read("storage.json")));
-    await assertProgress(page);
-  }));
+/** The same for the diagram, the figures, the talk and the flashcards of 0.2.0. */
+async function assertFigures(page) {
+  await page.goto(`${site.url}interview/`);
+  await page.getByRole("link", { name: "Mistakes 1" }).waitFor();
 
-test("a stored backup restores them", () =>
-  studying("course/", async (page) => {
-    await page.locator("#import").setInputFiles(pathOf("backup.json"));
-    await page.locator("#transfer", { hasText: "Records imported" }).waitFor();
-    await assertProgress(page);
-  }));
+  await page.goto(`${site.url}#1/own`);
+  async function choose(hasText, code) {
+    await page.locator("#programs").selectOption(await page.locator("#programs option", { hasText }).first().getAttribute("value"));
+    await hasCode(page, read(code, "0.2.0"));
+  }
+  for (const [draft, code, title, fault] of [
+    ["Booking a seat", "booking.py", "Why a fan got two seats", /crash=gateway@1s/],
+    ["Can a retry refund", "refund.py", "Monday's double refund 退款", /drop=bank:refund-reply:shop/],
+  ]) {
+    await choose(draft, code);
+    await assertShows(page, { shows: [title] });
+    await address(page, fault);
+  }
+
+  await unfold(page);
+  await page.locator("#open-talk").click();
+  for (const hasText of ["Why a fan got two seats", "coordinator"]) await page.locator(".sharing ol .name", { hasText }).waitFor();
+  await page.locator("#close-sharing").click();
+
+  await choose("sequenceDiagram", "booking.mmd");
+  await page.locator(".no-run").waitFor();
+  await page.locator("#convert-diagram").click();
+  await assertShows(page, { shows: ["Booking a seat", "座位服务"] });
+}
+
+for (const [release, assertStored] of [["0.1.0", assertProgress], ["0.2.0", assertFigures]]) {
+  test(`the stored drafts and progress of ${release} open`, () =>
+    studying("course/", async (page) => {
+      await page.evaluate((items) => Object.assign(localStorage, items), JSON.parse(read("storage.json", release)));
+      await assertStored(page);
+    }));
+
+  test(`a stored backup of ${release} restores them`, () =>
+    studying("course/", async (page) => {
+      await page.locator("#import").setInputFiles(pathOf("backup.json", release));
+      await page.locator("#transfer", { hasText: "Records imported" }).waitFor();
+      await assertStored(page);
+    }));
+}

@@ -66,6 +66,8 @@ pub enum Action {
     Choose(scheduling::Command),
     /// Shows the run of an edited program, from [`crate::program::rerun`], which only the default search follows.
     Rerun(Shared<PlayerState>),
+    /// Shows the playground without a run, under this link.
+    Uncompiled(Rc<str>),
     /// Opens an earlier run again.
     Reopen(Shared<ShownRun>),
     /// Compares the run with the same seed and faults under another protocol; `None` ends the comparison.

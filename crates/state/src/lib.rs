@@ -13,7 +13,7 @@
 //! | [`playhead`], [`selection`], [`live`] | moving through a run, selecting its events, and playing it in Live |
 //! | [`breaking`], [`scheduling`] | injecting a fault, and choosing the next event |
 //! | [`exploring`] | searches, their progress and their counterexamples |
-//! | [`program`], [`figure`] | editing a program, and editing a run's figure |
+//! | [`playground`], [`program`], [`figure`] | editing a program, and editing a run's figure |
 //! | [`drafts`] | which versions of the user's texts the browser keeps |
 //! | [`presenting`], [`embedding`] | presentation mode, and the commands of an embed's host page |
 //! | [`frames`] | the policy that spreads work over animation frames |
@@ -33,6 +33,7 @@ pub mod history;
 pub mod live;
 pub mod partial_run;
 pub mod player;
+pub mod playground;
 pub mod playhead;
 pub mod presenting;
 pub mod program;
@@ -73,6 +74,8 @@ pub enum Route {
     Front,
     /// A scenario's page.
     Scenario,
+    /// The playground with a program that has no run, because no version of it has compiled. It has the program's link.
+    Uncompiled(Rc<str>),
     /// A side-by-side comparison of strategies.
     Comparison(ComparisonHandle),
     /// A design of the shop under a load.

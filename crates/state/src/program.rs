@@ -1,11 +1,10 @@
 //! Editing a program in the playground: reruns, the editor's marks, and one-press fixes.
 
-use crate::drafts::Draft;
+use crate::drafts::{Content, Draft};
 use crate::shared::Shared;
 use crate::{Action, PlayerState, Section, State};
-use faultline_protocol::Protocol;
 use faultline_scenario::Scenario;
-use faultline_scenario::program::{Error, Location, Warning, carried, marks};
+use faultline_scenario::program::{Error, Location, Warning, marks};
 use faultline_text::{Language, Text};
 use faultline_worker::work::TaskResult;
 
@@ -26,21 +25,14 @@ pub fn rerun(old: &PlayerState, scenario: Scenario) -> Action {
     Action::Rerun(Shared::new(player))
 }
 
-/// An edited program under the settings and faults of `base`, with the figure's edits that are on the screen.
-pub fn edited(base: &Scenario, shown: &Scenario, protocol: &'static dyn Protocol) -> Scenario {
-    let mut scenario = carried(base, protocol);
-    scenario.figure_edits = shown.figure_edits.clone();
-    scenario
-}
-
 /// The text that the playground shows for a link that was just opened: the link's own, unless it is the address of a
 /// draft with an error.
-pub fn linked_text<'a>(state: &State, drafts: &'a [Draft]) -> &'a str {
+pub(crate) fn linked_text<'a>(state: &State, drafts: &'a [Draft]) -> &'a str {
     let scenario = &state.player.run.scenario;
     let own = text_of(scenario);
     let code = scenario.protocol.source().map_or("", |source| source.encoded());
-    let is_addressed = |draft: &&Draft| state.has_draft_error && draft.link.contains(code) && draft.text != own;
-    drafts.iter().find(is_addressed).map_or(own, |draft| &draft.text)
+    let is_addressed = |draft: &&Content| state.has_draft_error && draft.link.contains(code) && draft.text != own;
+    drafts.iter().map(|draft| &draft.content).find(is_addressed).map_or(own, |draft| &draft.text)
 }
 
 /// The text of a scenario's program; empty for a built-in protocol.
@@ -90,14 +82,7 @@ pub fn error_line(error: &Error, language: Language) -> String {
 
 /// The text with the error's replacement applied, if it has one.
 pub fn fixed(text: &str, error: &Error) -> Option<String> {
-    let replacement = error.replacement.as_ref()?;
-    let Location { line, column, length } = error.at;
-    let lines_before = text.split_inclusive('\n').take(usize::from(line).checked_sub(1)?);
-    let advance = |from: usize, characters: u16| {
-        from + text[from..].chars().take(characters.into()).map(char::len_utf8).sum::<usize>()
-    };
-    let start = advance(lines_before.map(str::len).sum(), column.checked_sub(1)?);
-    Some([&text[..start], replacement, &text[advance(start, length)..]].concat())
+    error.at.replaced(text, error.replacement.as_ref()?)
 }
 
 #[cfg(test)]
@@ -106,7 +91,7 @@ mod tests {
     use crate::exploring::command::Command;
     use crate::exploring::inquiry::SubmittedTask;
     use crate::{Browser, ScenarioEdit, Theme, address};
-    use faultline_scenario::program::{EXAMPLES, PATH, compile};
+    use faultline_scenario::program::{EXAMPLES, PATH, carried, compile};
 
     fn page(link: &str) -> State {
         address::first(link, Browser { language: Language::English, theme: Theme::Auto, still: false, framed: false })
@@ -132,7 +117,7 @@ mod tests {
     fn a_link_opens_its_own_text_and_a_reload_the_text_with_an_error() {
         let state = page(PATH);
         let link = address::of(&state);
-        let drafts = [Draft { edited_ms: 1, link: link.clone(), text: "class (".to_owned(), is_earlier: false }];
+        let drafts = [Draft { edited_ms: 1, content: Content::new(&link, "class ("), is_earlier: false }];
         let broken = state.after(Action::DraftError(true)).unwrap();
         assert_eq!(linked_text(&page(&address::of(&broken)), &drafts), "class (");
         assert_eq!(linked_text(&page(&address::of(&broken)), &[]), EXAMPLES[0].source);

@@ -78,6 +78,8 @@ impl State {
             Action::Shown(scene) => !player.behind || scene.event != player.cursor,
             Action::HideEdits(hides) => self.hidden_edits.is_some() == *hides,
             Action::DraftError(has_error) => self.has_draft_error == *has_error,
+            Action::Uncompiled(link) => matches!(&self.route, Route::Uncompiled(own) if own == link),
+            Action::Undo | Action::Redo if matches!(self.route, Route::Uncompiled(_)) => true,
             // A figure is not part of the run, so even a read-only link may change it.
             Action::Change(ScenarioEdit::Figure(encoded)) => {
                 encoded.as_ref() == player.run.scenario.figure_edits.as_ref()
@@ -185,8 +187,16 @@ impl State {
             Action::Redo => apply::undo_or_redo(self, true),
             Action::Rerun(rerun) => {
                 *player = (*rerun).clone();
+                self.route = Route::Scenario;
                 self.strip = None;
                 self.inquiry = self.default_search().cloned();
+            }
+            Action::Uncompiled(link) => {
+                player.leave();
+                player.playing = false;
+                self.route = Route::Uncompiled(link);
+                self.strip = None;
+                self.inquiry = None;
             }
             Action::Reopen(run) => {
                 self.visits += 1;

@@ -51,7 +51,7 @@ pub fn Input(InputProps { app, file, has_link }: &InputProps) -> Html {
     let redraw = use_force_update();
     let document = use_mut_ref(|| {
         let latest = drafts::latest(Kind::History).filter(|_| !has_link && file.is_none());
-        document_of(latest.map(|draft| draft.text).unwrap_or_default())
+        document_of(latest.map(|draft| draft.content.text).unwrap_or_default())
     });
     // The text box must not show another history than the verdict. What the user wrote there is in the drafts.
     let own_file = use_mut_ref(|| None);
@@ -93,8 +93,8 @@ pub fn Input(InputProps { app, file, has_link }: &InputProps) -> Html {
         move |choice: String| {
             let text = document.borrow().text().to_owned();
             if let Some(draft) = drafts::chosen(Kind::History, &choice) {
-                open.emit(("", draft.text));
-            } else if choice == drafts::DELETE && drafts::delete(&app, Kind::History, &text) {
+                open.emit(("", draft.content.text));
+            } else if choice == drafts::DELETE && drafts::delete(&app, drafts::find(Kind::History, &text)) {
                 document.replace(document_of(String::new()));
                 redraw.force_update();
             }
@@ -165,7 +165,7 @@ fn list(app: &AppContext, text: &str, onchange: Callback<String>) -> Html {
         if !stored.is_empty() {
             <Select label={label.clone()} value={drafts::choice(&stored, text).unwrap_or_default()} {onchange}>
                 { placeholder(label) }
-                { drafts::entries(app, &stored, text) }
+                { drafts::entries(app, &stored, drafts::choice(&stored, text).is_some()) }
             </Select>
         }
     }

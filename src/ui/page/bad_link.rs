@@ -4,8 +4,6 @@
 use crate::ui::chunks::use_chunks;
 use crate::ui::context::AppProps;
 use crate::ui::environment;
-use crate::ui::playground::file::open_refused;
-use faultline_scenario::program::PATH;
 use faultline_state::address::{self, CATALOGUE};
 use faultline_state::{Route, words};
 use faultline_text::Text;
@@ -23,9 +21,6 @@ pub fn BadLinkPage(AppProps { app }: &AppProps) -> Html {
     let suggested = if let Route::InvalidLink { problem, .. } = &app.state.route { problem.nearest } else { None };
     let suggested = suggested.or_else(|| CATALOGUE.protocols().next().map(|protocol| protocol.id()));
     let has_nearest = use_chunks(suggested.map(str::to_owned));
-    let program = Some(app.state.opened_address.clone()).filter(|it| it.starts_with(PATH) && !app.state.frame.embedded);
-    let dispatcher = app.dispatcher.clone();
-    use_effect_with(program, move |program| program.iter().for_each(|link| open_refused(&dispatcher, link)));
 
     let Route::InvalidLink { text, problem } = &app.state.route else { return Html::default() };
     let visit = {

@@ -7,6 +7,7 @@ use faultline_mermaid::{Answers, Conversion, MODELS_ONLY, Refusal};
 use faultline_state::Action;
 use faultline_state::exploring::command::Command;
 use faultline_state::exploring::inquiry::SubmittedTask;
+use faultline_state::playground::Mermaid;
 use faultline_text::{Text, say};
 use web_sys::HtmlSelectElement;
 use yew::html::Scope;
@@ -14,18 +15,11 @@ use yew::prelude::*;
 
 const SKIPPED_MAX: usize = 20;
 
-pub enum Diagram {
-    /// The editor has one, which may have failed to convert.
-    Found(Option<Refusal>),
-    /// The editor has the program of this text.
-    Converted { text: String, answers: Answers, conversion: Box<Conversion> },
-}
-
 pub fn panel(workspace: &Workspace, app: &AppContext, link: &Scope<Workspace>) -> Html {
-    let content = match &workspace.diagram {
+    let content = match &workspace.playground.mermaid {
         None => return html! { <div class="program-diagram" hidden=true /> },
-        Some(Diagram::Found(refusal)) => offer(refusal.as_ref(), app, link),
-        Some(Diagram::Converted { answers, conversion, .. }) => questions(*answers, conversion, app, link),
+        Some(Mermaid::Found(refusal)) => offer(refusal.as_ref(), app, link),
+        Some(Mermaid::Converted { answers, conversion }) => questions(*answers, conversion, app, link),
     };
     html! { <div class="program-diagram">{ content }</div> }
 }
@@ -75,7 +69,12 @@ fn questions(answers: Answers, conversion: &Conversion, app: &AppContext, link: 
     html! {
         <details open=true>
             <summary>{ app.text(&Text::new("Converted from a Mermaid diagram", "由 Mermaid 时序图转换而来")) }</summary>
-            <p role="status">{ app.text(&MODELS_ONLY) }</p>
+            <p>
+                <span role="status">{ app.text(&MODELS_ONLY) }</span>
+                <button class="button" id="show-diagram" onclick={link.callback(|_| Message::ShowDiagram)}>
+                    { app.text(&Text::new("Show the diagram", "查看时序图")) }
+                </button>
+            </p>
             if !conversion.skipped.is_empty() {
                 <ul class="program-warning" id="unconverted">
                     for (line, text) in conversion.skipped.iter().take(SKIPPED_MAX) {

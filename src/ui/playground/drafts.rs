@@ -53,14 +53,15 @@ thread_local! {
     static GUARD: RefCell<Option<EventListener>> = const { RefCell::new(None) };
 }
 
-pub fn change(change: impl FnOnce(&mut Drafts<LocalStorage>)) {
-    DRAFTS.with_borrow_mut(change);
+pub fn change<T>(change: impl FnOnce(&mut Drafts<LocalStorage>) -> T) -> T {
+    let result = DRAFTS.with_borrow_mut(change);
 
     // A frame never stores anything, and must not hold up its host.
     let is_guarded = DRAFTS.with_borrow(Drafts::has_unsaved) && !environment::is_framed();
     let options = EventListenerOptions::enable_prevent_default();
     let guard = || EventListener::new_with_options(&window(), "beforeunload", options, Event::prevent_default);
     GUARD.set(is_guarded.then(guard));
+    result
 }
 
 pub fn list(kind: Kind) -> Vec<Draft> {
@@ -76,9 +77,14 @@ pub fn latest(kind: Kind) -> Option<Draft> {
     list(kind).into_iter().next()
 }
 
+/// The value of a draft's entry.
+pub fn value(draft: &Draft) -> String {
+    draft.edited_ms.to_string()
+}
+
 /// The value of the entry for the draft that has this text.
 pub fn choice(drafts: &[Draft], text: &str) -> Option<String> {
-    drafts.iter().find(|draft| draft.text == text).map(|draft| draft.edited_ms.to_string())
+    drafts.iter().find(|draft| draft.content.text == text).map(value)
 }
 
 /// The draft of an entry.
@@ -87,26 +93,27 @@ pub fn chosen(kind: Kind, choice: &str) -> Option<Draft> {
 }
 
 /// Deletes a draft if the user confirms it, and returns whether they did.
-pub fn delete(app: &AppContext, kind: Kind, text: &str) -> bool {
+pub fn delete(app: &AppContext, draft: Option<Draft>) -> bool {
+    let Some(draft) = draft else { return false };
     let question = Text::new("Delete this draft? This cannot be undone.", "删除这份草稿？删除后无法恢复。");
     let is_confirmed = window().confirm_with_message(&app.text(&question)).unwrap_or(false);
     if is_confirmed {
-        change(|drafts| drafts.delete(kind, text));
+        change(|drafts| drafts.delete(&draft));
     }
     is_confirmed
 }
 
-/// The entries for the drafts, for deleting the one with the open text, and for the earlier versions.
-pub fn entries(app: &AppContext, drafts: &[Draft], open_text: &str) -> Html {
+/// The entries for the drafts, for deleting the open one if there is one, and for the earlier versions.
+pub fn entries(app: &AppContext, drafts: &[Draft], has_open: bool) -> Html {
     let group = |label: Text, is_earlier: bool| {
         let mut drafts = drafts.iter().filter(|draft| draft.is_earlier == is_earlier).peekable();
-        let entry = |draft: &Draft| html! { <option value={draft.edited_ms.to_string()}>{ label_of(draft) }</option> };
+        let entry = |draft: &Draft| html! { <option value={value(draft)}>{ label_of(draft) }</option> };
         html! { if drafts.peek().is_some() { <optgroup label={app.text(&label)}>{ for drafts.map(entry) }</optgroup> } }
     };
     html! {
         <>
             { group(Text::new("Your drafts", "我的草稿"), false) }
-            if choice(drafts, open_text).is_some() {
+            if has_open {
                 <option value={DELETE}>{ app.text(&Text::new("Delete this draft…", "删除这份草稿…")) }</option>
             }
             { group(Text::new("Earlier versions", "历史版本"), true) }

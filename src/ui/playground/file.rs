@@ -7,7 +7,6 @@ use crate::ui::sharing::import::UNREADABLE;
 use faultline_export::encoding::checked;
 use faultline_mermaid::presence;
 use faultline_scenario::program::PATH;
-use faultline_scenario::program::notices::refused_source;
 use faultline_state::Action;
 use faultline_text::Text;
 use faultline_text::say;
@@ -22,8 +21,6 @@ const BYTES_MAX: usize = 64 << 10;
 pub struct Opened {
     pub name: String,
     pub text: String,
-    /// The link that it comes from, if it is no file.
-    pub link: Option<String>,
 }
 
 thread_local! {
@@ -48,7 +45,7 @@ pub fn open(dispatcher: &Dispatcher, file: File) {
     spawn_local(async move {
         match (read(&file, BYTES_MAX).await, RECEIVER.with_borrow(Clone::clone)) {
             (Err(why), _) => dispatcher.emit(Action::Say(why)),
-            (Ok(Opened { name, text, .. }), _) if may_be_diagram(&name) && presence(&text).is_none() => {
+            (Ok(Opened { name, text }), _) if may_be_diagram(&name) && presence(&text).is_none() => {
                 dispatcher.emit(Action::Say(say!(
                     "{name} has no Mermaid sequence diagram. One begins with the line “sequenceDiagram”.",
                     "{name} 里没有 Mermaid 时序图。时序图以 sequenceDiagram 这一行开头。"
@@ -61,14 +58,6 @@ pub fn open(dispatcher: &Dispatcher, file: File) {
             }
         }
     });
-}
-
-/// Opens the program of an older link that no longer compiles, so that its errors show on their lines.
-pub fn open_refused(dispatcher: &Dispatcher, link: &str) {
-    let Some(text) = refused_source(link) else { return };
-    WAITING.set(Some(Opened { name: "program.py".to_owned(), text, link: Some(link.to_owned()) }));
-    environment::write_fragment(PATH, false);
-    crate::ui::app::visit(dispatcher.clone(), PATH.to_owned());
 }
 
 pub async fn read(file: &File, bytes_max: usize) -> Result<Opened, Text> {
@@ -84,7 +73,7 @@ pub async fn read(file: &File, bytes_max: usize) -> Result<Opened, Text> {
     let text = text_of(file).await.ok_or(UNREADABLE)?;
     let text = checked(&name, text, true).map_err(|why| say!("{name}{why}", "{name}{why:#}"))?;
     // A text area has only LF line endings.
-    Ok(Opened { name, text: text.replace("\r\n", "\n").replace('\r', "\n"), link: None })
+    Ok(Opened { name, text: text.replace("\r\n", "\n").replace('\r', "\n") })
 }
 
 /// Downloads a text.

@@ -26,9 +26,9 @@ use super::context::{AppContext, AppProps};
 use super::page::scenario::{embed, screen};
 use super::style_sheet::style_sheet;
 use crate::ui::environment;
-use faultline_scenario::program::{EXAMPLES, Example, TEMPLATE};
+use faultline_state::playground::example_of;
 use faultline_state::program::text_of;
-use faultline_text::{Language, Text};
+use faultline_text::Text;
 use workspace::Workspace;
 use yew::prelude::*;
 
@@ -53,19 +53,6 @@ pub fn Playground(AppProps { app }: &AppProps) -> Html {
             }
         </>
     }
-}
-
-/// The template and the examples.
-fn examples() -> impl Iterator<Item = &'static Example> {
-    [&TEMPLATE].into_iter().chain(EXAMPLES)
-}
-
-/// The example that has this text in either language.
-fn example_of(text: &str) -> Option<&'static Example> {
-    let is_translation = |example: &Example| {
-        example.source.lines().count() == text.lines().count() && example.text(Language::SimplifiedChinese) == text
-    };
-    examples().find(|example| example.source == text || is_translation(example))
 }
 
 /// Whether a page of this origin embeds the run, and so answers for its text.

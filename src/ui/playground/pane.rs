@@ -1,6 +1,5 @@
 //! What the playground adds to a scenario's screen: the program's pane, and the tabs and current line of narrow screens.
 
-use super::diagram::Diagram;
 use super::editor::{EDITOR_ID, TEXT_ID};
 use super::workspace::{Message, Workspace};
 use super::{FOREIGN, PROGRAM, diagram, drafts, file, help};
@@ -8,8 +7,9 @@ use crate::ui::context::AppContext;
 use crate::ui::page::scenario::screen;
 use faultline_protocol::{Parameter, ParameterKind, Value};
 use faultline_scenario::program::{EXAMPLES, Example, TEMPLATE};
+use faultline_state::playground::Mermaid;
 use faultline_state::program::{error_line, error_marks, latest_line, marks, warning_marks};
-use faultline_state::{Action, ScenarioEdit, words};
+use faultline_state::{Action, Route, ScenarioEdit, words};
 use faultline_text::Text;
 use faultline_text::say;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
@@ -20,10 +20,12 @@ const STALE: Text =
     Text::new("The program has an error. This is its last good run.", "程序有错误，当前显示的是上一次成功的运行。");
 
 pub fn view(workspace: &Workspace, app: &AppContext, link: &Scope<Workspace>) -> Html {
-    let error = workspace.error.as_ref();
+    let playground = &workspace.playground;
+    let has_run = app.state.route == Route::Scenario;
+    let error = playground.error.as_ref().filter(|_| has_run);
     let mut marks = error_marks(&workspace.errors, app.language());
-    marks += &workspace.notices.marks(workspace.document.text(), app.language());
-    if workspace.is_current {
+    marks += &playground.notices().marks(playground.text(), app.language());
+    if playground.is_current && has_run {
         marks += &self::marks(&app.state);
         marks += &warning_marks(&app.state, &workspace.warnings);
     }
@@ -37,7 +39,7 @@ pub fn view(workspace: &Workspace, app: &AppContext, link: &Scope<Workspace>) ->
                     { programs(workspace, app, link) }
                     { file_buttons(app, link) }
                     { help::buttons(workspace.help, app, link) }
-                    { switches(app) }
+                    if has_run { { switches(app) } }
                 </div>
                 { diagram::panel(workspace, app, link) }
                 <faultline-editor id={EDITOR_ID} data-marks={marks} data-label={label.clone()}>
@@ -47,10 +49,11 @@ pub fn view(workspace: &Workspace, app: &AppContext, link: &Scope<Workspace>) ->
                 { status(workspace, app, link) }
             </section>
             if let Some(page) = workspace.help { { help::panel(page, app, link) } }
+            if !has_run { { no_run(workspace, app) } }
             <p class="program-line">
                 if error.is_some() {
                     { app.text(&STALE) }
-                } else if let Some((number, text)) = latest_line(&app.state.player) {
+                } else if let Some((number, text)) = latest_line(&app.state.player).filter(|_| has_run) {
                     <code><b>{ number }</b>{ " " }{ text }</code>
                 }
             </p>
@@ -58,6 +61,27 @@ pub fn view(workspace: &Workspace, app: &AppContext, link: &Scope<Workspace>) ->
     };
     let class = classes!("playground", error.map(|_| "is-stale"), workspace.shows_program.then_some("shows-program"));
     screen(app, class, panes)
+}
+
+/// Stands in for the run of a program that has never compiled.
+fn no_run(workspace: &Workspace, app: &AppContext) -> Html {
+    let playground = &workspace.playground;
+    let next = if playground.mermaid.is_some() {
+        Text::new("Convert the diagram to run it.", "把时序图转换成程序后即可运行。")
+    } else if playground.text().trim().is_empty() {
+        Text::new("Write or paste a program, or a Mermaid diagram.", "请编写或粘贴一个程序，或一张 Mermaid 时序图。")
+    } else {
+        Text::new(
+            "The program has an error. Once you correct it, it runs with any faults and figure that it has.",
+            "程序有错误。改正后即可运行，原有的故障和对图的编辑都会保留。",
+        )
+    };
+    html! {
+        <div class="stage no-run">
+            <h1 class="question">{ app.text(&Text::new("No run yet", "暂无运行")) }</h1>
+            <p>{ app.text(&next) }</p>
+        </div>
+    }
 }
 
 fn tabs(workspace: &Workspace, app: &AppContext, link: &Scope<Workspace>) -> Html {
@@ -81,6 +105,8 @@ fn programs(workspace: &Workspace, app: &AppContext, link: &Scope<Workspace>) ->
     let option = |value: String, label: String| html! { <option {value}>{ label }</option> };
     let unlisted = if workspace.is_foreign() {
         Text::new("From the link", "来自链接")
+    } else if workspace.playground.mermaid.is_some() {
+        Text::new("Diagram", "时序图")
     } else {
         Text::new("Empty draft", "空白草稿")
     };
@@ -92,7 +118,7 @@ fn programs(workspace: &Workspace, app: &AppContext, link: &Scope<Workspace>) ->
             <optgroup label={app.text(&Text::new("Examples", "示例"))}>
                 { for EXAMPLES.iter().map(|example| option(example.file.to_owned(), title(example, app))) }
             </optgroup>
-            { drafts::entries(app, &workspace.drafts, workspace.document.text()) }
+            { drafts::entries(app, &workspace.drafts, workspace.draft.is_some()) }
         </select>
     }
 }
@@ -154,20 +180,17 @@ fn status(workspace: &Workspace, app: &AppContext, link: &Scope<Workspace>) -> H
     let error = workspace.errors.first();
     let more = workspace.errors.len().saturating_sub(1);
     let lines = Text::list(workspace.warnings.iter().map(|warning| faultline_protocol::card::literal(warning.line)));
-    let changed = workspace.notices.lines(workspace.document.text());
+    let playground = &workspace.playground;
+    let changed = playground.notices().lines(playground.text());
     let changed_lines = Text::list(changed.iter().map(faultline_protocol::card::literal));
     let noun = if changed.len() == 1 { "line" } else { "lines" };
-    let source = app
-        .state
-        .player
-        .run
-        .scenario
-        .protocol
-        .source()
-        .filter(|_| workspace.error.is_none() && workspace.diagram.is_none());
-    let opened = match workspace.diagram {
-        Some(Diagram::Converted { .. }) => Text::new("Converted the diagram.", "已转换时序图。"),
-        _ => Text::new("Opened another program.", "已打开另一个程序。"),
+    let run = playground.run().filter(|_| playground.error.is_none() && playground.mermaid.is_none());
+    let source = run.and_then(|run| run.protocol.source());
+    let opened = match playground.mermaid {
+        Some(Mermaid::Converted { .. }) => Text::new("Opened the diagram's program.", "已打开时序图对应的程序。"),
+        Some(Mermaid::Found(_)) => Text::new("Opened a diagram.", "已打开时序图。"),
+        None if playground.text().trim().is_empty() => Text::new("Cleared the editor.", "已清空编辑器。"),
+        None => Text::new("Opened another program.", "已打开另一个程序。"),
     };
     html! {
         <div class="program-status" role="status">
@@ -209,7 +232,7 @@ fn status(workspace: &Workspace, app: &AppContext, link: &Scope<Workspace>) -> H
                 </p>
             }
             { drafts::warning(app, "program-warning") }
-            if workspace.replaced.is_some() {
+            if playground.can_undo() {
                 <p>
                     <span>{ app.text(&opened) }</span>
                     <button class="button" id="undo-program" onclick={link.callback(|_| Message::Undo)}>

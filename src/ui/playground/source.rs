@@ -10,6 +10,7 @@ use faultline_protocol::Incident;
 use faultline_scenario::Scenario;
 use faultline_scenario::link::Link;
 use faultline_scenario::program::copy;
+use faultline_state::drafts::Content;
 use faultline_state::program::{marks, text_of};
 use faultline_state::words;
 use faultline_text::Text;
@@ -56,7 +57,7 @@ fn edit_copy(scenario: &Scenario) {
     let Some(copy) = copy(scenario) else { return };
     let text = text_of(&copy);
     let link = Link::of(copy).to_string();
-    drafts::change(|drafts| drafts.save(&link, text, None));
+    drafts::change(|drafts| drafts.save(&Content::new(&link, text), None));
     drop(environment::window().location().set_hash(&link));
 }
 

@@ -1,25 +1,20 @@
-//! The text being edited, and how it is kept in step with the run and with the user's drafts.
+//! The playground's component. It connects [`Playground`], which has the rules, to the editor, the drafts and the page.
 
-use super::diagram::Diagram;
+use super::drafts::{self, LocalStorage};
 use super::editor::{self, Edit};
 use super::file::{self, Opened};
 use super::help::HelpPage;
-use super::{drafts, example_of, examples, pane};
+use super::pane;
 use crate::ui::context::{AppContext, AppProps};
 use crate::ui::environment;
 use faultline_link::Address;
-use faultline_mermaid::{Answers, Presence, convert, presence};
-use faultline_scenario::Scenario;
-use faultline_scenario::link::Link;
-use faultline_scenario::program::notices::{Notices, version_of};
-use faultline_scenario::program::{EXAMPLES, Error, InputError, PATH, Warning, all_errors, compile_in, warnings};
-use faultline_scenario::window::long_enough;
-use faultline_state::Action;
-use faultline_state::address::CATALOGUE;
-use faultline_state::drafts::{Document, Draft, Input, Kind, is_mostly_replaced};
+use faultline_mermaid::Answers;
+use faultline_scenario::program::{Error, InputError, PATH, Warning, all_errors, warnings};
+use faultline_state::drafts::{Draft, Drafts, Input, Kind};
 use faultline_state::exploring::command::Command;
-use faultline_state::exploring::design::without_counterexample;
-use faultline_state::program::{edited, fixed, linked_text, rerun, text_of};
+use faultline_state::playground::{Playground, example_of, examples};
+use faultline_state::program::fixed;
+use faultline_state::{Action, Route};
 use gloo::events::EventListener;
 use gloo::timers::callback::Timeout;
 use web_sys::{HtmlSelectElement, HtmlTextAreaElement};
@@ -38,6 +33,7 @@ pub enum Message {
     /// Replaces the diagram in the editor with its program.
     Convert,
     Answer(Answers),
+    ShowDiagram,
     DismissNotices,
     /// The value of an entry in the list of programs.
     Choose(String),
@@ -51,50 +47,18 @@ pub enum Message {
     ShowHelp(Option<HelpPage>),
 }
 
-/// A text with a scenario: its own, or its last good one if the text has an error.
-pub struct Program {
-    text: String,
-    scenario: Scenario,
-    name: Option<String>,
-    notices: Notices,
-}
-
-impl Program {
-    /// `link` is the one that has brought the text, if any. A draft with this text knows better how old it is.
-    fn new(text: &str, scenario: Scenario, link: Option<&str>) -> Program {
-        let draft = drafts::find(Kind::Program, text);
-        let link = draft.as_ref().map(|draft| &*draft.link).or(link);
-        let notices = link.map(|link| Notices::of(text, version_of(link))).unwrap_or_default();
-        let name = example_of(text).map(|example| example.file.to_owned());
-        Program { text: text.to_owned(), scenario, name, notices }
-    }
-}
-
 pub struct Workspace {
-    pub document: Document,
-    /// The name of the file or example.
-    name: Option<String>,
-    /// What was open before the last replacement, until the next edit.
-    pub replaced: Option<Program>,
+    pub playground: Playground,
     pub drafts: Vec<Draft>,
-    /// Whether the run is that of the text as it is now.
-    pub is_current: bool,
-    /// From the latest compilation, so possibly older than the text.
-    pub error: Option<Box<Error>>,
+    /// The one that is open.
+    pub draft: Option<Draft>,
     /// These two are empty during typing, and otherwise those of the text as it is now.
     pub errors: Vec<Error>,
     pub warnings: Vec<Warning>,
-    pub notices: Notices,
-    pub diagram: Option<Diagram>,
     pub shows_program: bool,
     pub help: Option<HelpPage>,
     pub area: NodeRef,
     pub list: NodeRef,
-    /// The scenario on screen, or the one just dispatched.
-    running: Scenario,
-    /// The last scenario that typing did not produce. Faults are carried from it, so that an intermediate text, such as
-    /// one with a half-renamed node, loses none. It has none from a counterexample.
-    base: Scenario,
     timer: Option<Timeout>,
     listeners: Option<[EventListener; 2]>,
 }
@@ -106,230 +70,89 @@ fn is_bare_address() -> bool {
 }
 
 impl Workspace {
-    /// What is stored with a text: its settings, and the version of the language that it is written for.
-    fn link_of(&self, text: &str, scenario: Scenario) -> String {
-        Link::of(Scenario { version: self.notices.version(text), ..scenario }).to_string()
-    }
-
     /// The text's value in the list of programs; empty if it is neither a draft nor an example.
     pub fn choice(&self) -> String {
-        let text = self.document.text();
-        drafts::choice(&self.drafts, text).unwrap_or_else(|| example_of(text).map_or("", |it| it.file).to_owned())
+        let example = || example_of(self.playground.text()).map_or("", |it| it.file).to_owned();
+        self.draft.as_ref().map_or_else(example, drafts::value)
     }
 
     /// Whether the text is only a link's.
     pub fn is_foreign(&self) -> bool {
-        self.choice().is_empty() && self.document.text() == text_of(&self.running)
+        self.choice().is_empty() && !self.playground.text().trim().is_empty() && self.playground.mermaid.is_none()
     }
 
-    fn run(&mut self, app: &AppContext, scenario: Scenario) {
-        if scenario != self.running {
-            self.running = scenario.clone();
-            app.dispatcher.emit(rerun(&app.dispatcher.state().player, scenario));
-        }
-    }
-
-    /// Compiles the text, and reruns it if it has changed.
-    fn compile(&mut self, app: &AppContext) {
-        let compiled = compile_in(self.document.text(), CATALOGUE);
-        self.is_current = compiled.is_ok();
-        if let Ok(protocol) = compiled
-            && protocol.source().is_some_and(|source| source.text() != text_of(&self.running))
-        {
-            let state = app.dispatcher.state();
-            let shown = state.with_hidden_edits(state.player.run.scenario.clone());
-            self.run(app, edited(&self.base, &shown, protocol));
-        }
-        app.dispatcher.emit(Action::DraftError(compiled.is_err()));
-        self.error = compiled.err();
-
-        let text = self.document.text();
-        if !matches!(&self.diagram, Some(Diagram::Converted { conversion, .. }) if conversion.program == text) {
-            self.diagram = (self.error.is_some() && presence(text).is_some()).then_some(Diagram::Found(None));
+    /// Makes a change, and brings the rest of the page and the list of drafts up to date.
+    fn change(&mut self, app: &AppContext, change: impl FnOnce(&mut Playground, &mut Drafts<LocalStorage>)) {
+        drafts::change(|drafts| {
+            change(&mut self.playground, drafts);
+            self.drafts = drafts.list(Kind::Program);
+            self.draft = self.playground.draft(drafts);
+        });
+        for action in self.playground.actions(&app.dispatcher.state()) {
+            app.dispatcher.emit(action);
         }
     }
 
-    /// A text that is nothing but a diagram is converted without asking.
-    fn convert_if_whole(&mut self, app: &AppContext) {
-        if presence(self.document.text()) == Some(Presence::Whole) {
-            self.convert(app, self.document.text().to_owned(), Answers::default());
-        }
+    /// The same for a change that puts another text into the editor.
+    fn show(&mut self, app: &AppContext, change: impl FnOnce(&mut Playground, &mut Drafts<LocalStorage>)) {
+        self.change(app, change);
+        self.show_text();
     }
 
-    fn convert(&mut self, app: &AppContext, text: String, answers: Answers) {
-        let conversion = match convert(&text, answers, app.language()) {
-            Ok(conversion) => Box::new(conversion),
-            Err(refusal) => {
-                self.timer = None;
-                self.compile(app);
-                self.diagnose();
-                self.diagram = Some(Diagram::Found(Some(refusal)));
-                return;
-            }
-        };
-
-        // An answer changes the same draft, and Undo still leads back to the diagram.
-        let program = Program::new(&conversion.program, conversion.scenario.clone(), None);
-        if matches!(&self.diagram, Some(Diagram::Converted { text: own, .. }) if *own == text && self.document.text() != text)
-        {
-            drafts::change(|drafts| self.document.edit(drafts, program.text.clone(), Input::Typing));
-            self.show(app, program);
-        } else {
-            self.replace(app, program, self.running.clone());
+    fn show_text(&mut self) {
+        self.timer = None;
+        self.diagnose();
+        if let Some(area) = self.area.cast::<HtmlTextAreaElement>() {
+            editor::write(&area, self.playground.text());
         }
-        drafts::change(|drafts| self.document.save(drafts));
-        self.drafts = drafts::list(Kind::Program);
-        self.diagram = Some(Diagram::Converted { text, answers, conversion });
     }
 
     fn diagnose(&mut self) {
-        (self.errors, self.warnings) = match &self.error {
-            Some(_) if self.diagram.is_some() => (Vec::new(), Vec::new()),
-            Some(first) => (all_errors(self.document.text(), (**first).clone()), Vec::new()),
-            None => {
-                let warnings = warnings(&self.running, false);
-                (Vec::from_iter(InputError::unsupported_line(&self.running)), warnings)
+        let playground = &self.playground;
+        self.errors = Vec::new();
+        self.warnings = Vec::new();
+        match (&playground.error, playground.run()) {
+            (Some(first), _) if playground.mermaid.is_none() => {
+                self.errors = all_errors(playground.text(), (**first).clone());
             }
-        };
-    }
-
-    /// Shows an unedited example in the page's language.
-    fn translate(&mut self, app: &AppContext) {
-        let shown = self.document.text();
-        let example = example_of(shown).filter(|_| drafts::choice(&self.drafts, shown).is_none());
-        if let Some(text) = example.map(|example| example.text(app.language())).filter(|text| text != shown) {
-            self.show(app, Program::new(&text, self.base.clone(), None));
-        }
-    }
-
-    fn write_to_editor(&self) {
-        if let Some(area) = self.area.cast::<HtmlTextAreaElement>() {
-            editor::write(&area, self.document.text());
-        }
-    }
-
-    fn show(&mut self, app: &AppContext, Program { text, scenario, name, notices }: Program) {
-        self.notices = notices;
-        self.drafts = drafts::list(Kind::Program);
-        let is_example = example_of(&text).is_some() && drafts::choice(&self.drafts, &text).is_none();
-        let link = self.link_of(&text, scenario.clone());
-        self.document = if is_example { Document::example(link, text) } else { Document::new(link, text) };
-        self.name = name;
-        self.timer = None;
-        self.base = scenario.clone();
-        self.run(app, scenario);
-        self.compile(app);
-        self.diagnose();
-        self.write_to_editor();
-    }
-
-    /// Shows another program, and offers to undo that. `before` is the scenario that was on the screen.
-    fn replace(&mut self, app: &AppContext, program: Program, before: Scenario) {
-        let text = self.document.text().to_owned();
-        let before = Program { text, scenario: before, name: self.name.clone(), notices: self.notices.clone() };
-        self.replaced = (before.text != program.text).then_some(before);
-        self.show(app, program);
-    }
-
-    /// A text with the settings of its draft, or else with its default ones.
-    fn program(&self, text: &str, link: Option<&str>) -> Program {
-        let stored = drafts::find(Kind::Program, text).and_then(|draft| Link::read(&draft.link, CATALOGUE).ok());
-        let own = || compile_in(text, CATALOGUE).ok().map(|protocol| long_enough(Scenario::of(protocol)));
-        let scenario = stored.map(|link| link.scenario).or_else(own).unwrap_or_else(|| self.running.clone());
-        Program::new(text, Scenario { version: scenario.protocol.version(), ..scenario }, link)
-    }
-
-    /// Shows the text of the run that a link has opened. The bare address opens the draft that was edited last.
-    fn open_address(&mut self, app: &AppContext) {
-        let before = std::mem::replace(&mut self.running, app.state.player.run.scenario.clone());
-        let drafts = drafts::list(Kind::Program);
-        let is_bare = is_bare_address();
-        let program = match drafts.first().filter(|_| is_bare) {
-            Some(latest) => self.program(&latest.text, None),
-            None => {
-                Program::new(linked_text(&app.state, &drafts), self.running.clone(), Some(&app.state.opened_address))
+            (None, Some(run)) => {
+                self.warnings = warnings(run, false);
+                self.errors.extend(InputError::unsupported_line(run));
             }
-        };
-        self.replace(app, program, before);
-        if is_bare {
-            self.translate(app);
+            _ => {}
         }
     }
 
-    /// Follows a change of the run, and stores its settings with the draft.
-    fn follow_run(&mut self, app: &AppContext) {
-        let scenario = app.state.with_hidden_edits(app.state.player.run.scenario.clone());
-        let before = std::mem::replace(&mut self.running, scenario.clone());
-        if text_of(&before) != text_of(&scenario) {
-            return self.replace(app, Program::new(text_of(&scenario), scenario, None), before);
-        }
-        if !scenario.eq_with_assumptions(&before) {
-            self.base = without_counterexample(&app.state.player);
-            if self.is_current {
-                self.diagnose();
-            }
-        }
-        self.store_link(app);
-    }
-
-    fn store_link(&mut self, app: &AppContext) {
-        let scenario = app.state.with_hidden_edits(without_counterexample(&app.state.player));
-        let link = self.link_of(self.document.text(), scenario);
-        if link != self.document.link() {
-            drafts::change(|drafts| self.document.change_settings(drafts, link));
-            self.drafts = drafts::list(Kind::Program);
-        }
-    }
-
-    /// A file becomes a draft, unless it is an example.
-    fn open(&mut self, app: &AppContext, Opened { name, text, link }: Opened) {
-        self.replace(app, Program { name: Some(name), ..self.program(&text, link.as_deref()) }, self.running.clone());
-        drafts::change(|drafts| self.document.save(drafts));
-        self.drafts = drafts::list(Kind::Program);
-        self.shows_program |= self.diagram.is_some();
-        self.convert_if_whole(app);
+    fn open(&mut self, app: &AppContext, Opened { name, text }: Opened) {
+        self.show(app, |playground, drafts| playground.open_file(drafts, name, &text));
+        self.shows_program |= self.playground.mermaid.is_some();
     }
 
     fn choose(&mut self, app: &AppContext, choice: &str) {
-        let example = examples().find(|example| example.file == choice).map(|example| example.text(app.language()));
-        if let Some(text) = example.or_else(|| Some(drafts::chosen(Kind::Program, choice)?.text)) {
-            self.replace(app, self.program(&text, None), self.running.clone());
-        } else if choice == drafts::DELETE && drafts::delete(app, Kind::Program, self.document.text()) {
-            let next = drafts::latest(Kind::Program).map_or_else(|| EXAMPLES[0].text(app.language()), |it| it.text);
-            self.replaced = None;
-            self.show(app, self.program(&next, None));
+        if let Some(example) = examples().find(|example| example.file == choice) {
+            self.show(app, |playground, drafts| playground.open_example(drafts, example));
+        } else if let Some(draft) = drafts::chosen(Kind::Program, choice) {
+            self.show(app, |playground, drafts| playground.open(drafts, draft.content));
+        } else if choice == drafts::DELETE && drafts::delete(app, self.draft.clone()) {
+            self.show(app, Playground::open_next);
         } else {
             // Another tab may have changed the list.
-            self.drafts = drafts::list(Kind::Program);
-        }
-    }
-
-    fn undo(&mut self, app: &AppContext) {
-        if let Some(program) = self.replaced.take() {
-            self.show(app, program);
+            self.change(app, |_, _| {});
         }
     }
 
     fn edit(&mut self, context: &Context<Workspace>, Edit { text, input, is_composing }: Edit) {
-        // The editor's own undo of a replacement brings the old run back too.
-        if input == Input::Typing && self.replaced.as_ref().is_some_and(|program| program.text == text) {
-            return self.undo(&context.props().app);
+        self.change(&context.props().app, |playground, drafts| playground.edit(drafts, text.clone(), input));
+        // A diagram has been converted.
+        if self.playground.text() != text {
+            return self.show_text();
         }
-        if is_mostly_replaced(self.document.text(), &text) {
-            self.name = None;
-        }
-        drafts::change(|drafts| self.document.edit(drafts, text, input));
-        self.drafts = drafts::list(Kind::Program);
-        self.replaced = None;
-        self.is_current = false;
+
         self.timer = None;
         self.errors = Vec::new();
         self.warnings = Vec::new();
         if !is_composing {
             self.send_later(context, COMPILE_DELAY_MS, Message::Compile);
-        }
-        if input == Input::Clipboard {
-            self.convert_if_whole(&context.props().app);
         }
     }
 
@@ -345,53 +168,47 @@ impl Component for Workspace {
 
     fn create(context: &Context<Workspace>) -> Workspace {
         let app = &context.props().app;
-        let scenario = &app.state.player.run.scenario;
+        let is_bare = is_bare_address();
         let mut workspace = Workspace {
-            document: Document::new(PATH.to_owned(), String::new()),
-            name: None,
-            replaced: None,
+            playground: drafts::change(|drafts| Playground::new(drafts, &app.state, is_bare)),
             drafts: Vec::new(),
-            is_current: true,
-            error: None,
+            draft: None,
             errors: Vec::new(),
             warnings: Vec::new(),
-            notices: Notices::default(),
-            diagram: None,
             // A link to a run opens on the run.
-            shows_program: is_bare_address(),
+            shows_program: is_bare || app.state.route != Route::Scenario,
             help: None,
             area: NodeRef::default(),
             list: NodeRef::default(),
-            running: scenario.clone(),
-            base: scenario.clone(),
             timer: None,
             listeners: None,
         };
         match file::receive(Some(context.link().callback(Message::Open))) {
             Some(opened) => workspace.open(app, opened),
-            None => workspace.open_address(app),
+            None => workspace.show(app, |_, _| {}),
         }
-        // The user has not seen the text that this replaced.
-        workspace.replaced = None;
         workspace
     }
 
-    /// Follows a run that the rest of the page has changed: by a fault, a setting, a counterexample or a link.
     fn changed(&mut self, context: &Context<Workspace>, before: &AppProps) -> bool {
         let app = &context.props().app;
-        let run = &app.state.player.run;
-        if app.state.links_opened != before.app.state.links_opened {
-            self.open_address(app);
-        } else if *run != before.app.state.player.run {
-            self.follow_run(app);
+        let before = &before.app.state;
+        let is_new_run = app.state.player.run != before.player.run;
+        if is_new_run || app.state.acts != before.acts {
+            let text = self.playground.text().to_owned();
+            self.change(app, |playground, drafts| playground.follow(drafts, before, &app.state, is_bare_address()));
+            if self.playground.text() != text {
+                self.show_text();
+            } else if is_new_run && self.timer.is_none() && self.playground.is_current {
+                self.diagnose();
+            }
         }
+
         // The result leads to the run, whichever tab it has covered.
         if app.state.default_search().is_some_and(|search| search.is_in_front) {
             self.shows_program = false;
         }
-        if app.language() != before.app.language() {
-            self.translate(app);
-        }
+        self.shows_program |= app.state.links_opened != before.links_opened && self.playground.run().is_none();
         true
     }
 
@@ -400,34 +217,38 @@ impl Component for Workspace {
         match message {
             Message::Edited(edit) => self.edit(context, edit),
             Message::Compile => {
-                self.compile(app);
+                self.change(app, Playground::compile);
                 self.send_later(context, ERROR_DELAY_MS - COMPILE_DELAY_MS, Message::Diagnose);
             }
-            Message::Diagnose => self.diagnose(),
+            Message::Diagnose => {
+                self.timer = None;
+                self.diagnose();
+            }
             Message::Fix => {
-                if let Some(text) = self.errors.first().and_then(|error| fixed(self.document.text(), error)) {
-                    self.edit(context, Edit { text, input: Input::Typing, is_composing: false });
-                    self.write_to_editor();
+                if let Some(text) = self.errors.first().and_then(|error| fixed(self.playground.text(), error)) {
+                    self.show(app, |playground, drafts| {
+                        playground.edit(drafts, text, Input::Typing);
+                        playground.compile(drafts);
+                    });
                     editor::focus();
                 }
             }
-            Message::Convert => self.convert(app, self.document.text().to_owned(), Answers::default()),
-            Message::Answer(answers) => {
-                if let Some(Diagram::Converted { text, .. }) = &self.diagram {
-                    self.convert(app, text.clone(), answers);
-                }
+            Message::Convert => self.show(app, Playground::convert),
+            Message::Answer(answers) => self.show(app, |playground, drafts| playground.answer(drafts, answers)),
+            Message::ShowDiagram => {
+                self.show(app, Playground::show_diagram);
+                editor::focus();
             }
             Message::DismissNotices => {
-                self.notices = Notices::default();
-                self.store_link(app);
+                self.change(app, |playground, drafts| playground.dismiss_notices(drafts, &app.state));
                 editor::focus();
             }
             Message::Choose(choice) => self.choose(app, &choice),
             Message::Open(opened) => self.open(app, opened),
-            Message::Save => file::save(self.name.as_deref().unwrap_or("program.py"), self.document.text()),
-            Message::Restored => self.drafts = drafts::list(Kind::Program),
+            Message::Save => file::save(self.playground.name().unwrap_or("program.py"), self.playground.text()),
+            Message::Restored => self.change(app, |_, _| {}),
             Message::Undo => {
-                self.undo(app);
+                self.show(app, Playground::undo);
                 editor::focus();
             }
             Message::ShowProgram(shows) => {
@@ -454,7 +275,7 @@ impl Component for Workspace {
             && let Some(area) = self.area.cast::<HtmlTextAreaElement>()
         {
             self.listeners = Some(editor::listen(&area, &context.link().callback(Message::Edited)));
-            self.write_to_editor();
+            editor::write(&area, self.playground.text());
             editor::load();
         }
         // The `selected` attribute has no effect once the user has chosen an option.

@@ -12,7 +12,7 @@ use crate::ui::playground::select::{Select, option};
 use crate::ui::presenting::present;
 use faultline_figure::talk::{SCENES_MAX, Scene, Talk};
 use faultline_scenario::link::Link;
-use faultline_state::drafts::{Draft, Kind, TALK};
+use faultline_state::drafts::{Content, Draft, Kind, TALK};
 use faultline_state::presenting::Command;
 use faultline_state::{Action, address, words};
 use faultline_text::Text;
@@ -149,14 +149,16 @@ fn list(app: &AppContext) -> Option<Html> {
     let text = text_of(&app.state.talk);
     let is_from_link = !text.is_empty() && drafts::choice(&stored, &text).is_none();
     let value = drafts::choice(&stored, &text).unwrap_or_else(|| if is_from_link { "" } else { NEW }.to_owned());
-    let entries = drafts::entries(app, &stored, &text);
+    let entries = drafts::entries(app, &stored, drafts::choice(&stored, &text).is_some());
     let handle = app.clone();
     let onchange = move |choice: String| {
         let talk = if let Some(draft) = drafts::chosen(Kind::Talk, &choice) {
             // The next run is added to this one.
-            drafts::change(|drafts| drafts.save(TALK, &draft.text, None));
+            drafts::change(|drafts| drafts.save(&draft.content, None));
             read(draft)
-        } else if choice == NEW || (choice == drafts::DELETE && drafts::delete(&handle, Kind::Talk, &text)) {
+        } else if choice == NEW
+            || (choice == drafts::DELETE && drafts::delete(&handle, drafts::find(Kind::Talk, &text)))
+        {
             Talk::default()
         } else {
             return;
@@ -203,7 +205,8 @@ fn change(app: &AppContext, change: impl FnOnce(&mut Vec<Scene>)) {
     let mut talk = Talk::clone(&app.state.talk);
     change(&mut talk.scenes);
     talk.scenes.truncate(SCENES_MAX);
-    drafts::change(|drafts| drafts.save(TALK, &text_of(&talk), Some(&text_of(&app.state.talk))));
+    let content = |talk: &Talk| Content::new(TALK, &text_of(talk));
+    drafts::change(|drafts| drafts.save(&content(&talk), Some(&content(&app.state.talk))));
     collect(app, talk);
 }
 
@@ -219,5 +222,5 @@ fn text_of(talk: &Talk) -> String {
 }
 
 fn read(draft: Draft) -> Talk {
-    Talk::read_draft(&draft.text, address::CATALOGUE).unwrap_or_default()
+    Talk::read_draft(&draft.content.text, address::CATALOGUE).unwrap_or_default()
 }

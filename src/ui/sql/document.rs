@@ -31,8 +31,8 @@ impl Document {
     }
 
     pub fn of_draft(draft: Draft) -> Document {
-        let options = Address::read(&draft.link, |address| Options::parse(address.query().text()));
-        Document::new(Link::new(draft.text, options.unwrap_or_default()))
+        let options = Address::read(&draft.content.link, |address| Options::parse(address.query().text()));
+        Document::new(Link::new(draft.content.text, options.unwrap_or_default()))
     }
 
     /// What a link names. Without a query, the draft that was edited last or else the first example.

@@ -45,7 +45,7 @@ pub(super) fn documents(view: &View) -> Html {
                 <optgroup label={view.say("Examples", "示例")}>
                     { for EXAMPLES.iter().map(|example| option(example.id, &view.app.text(&example.title))) }
                 </optgroup>
-                { drafts::entries(view.app, &drafts, &document.link.source) }
+                { drafts::entries(view.app, &drafts, drafts::choice(&drafts, &document.link.source).is_some()) }
             </Select>
             <label class="button"><input class="unseen" type="file" onchange={open} />{ view.say("Open", "打开") }</label>
             <button class="button" onclick={download}>{ view.say("Save", "保存") }</button>

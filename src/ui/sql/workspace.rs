@@ -150,7 +150,7 @@ impl Workspace {
 
     /// The document to open for an entry of the list, which may delete the open one.
     fn chosen(&self, app: &AppContext, choice: &str) -> Option<Document> {
-        if choice == drafts::DELETE && drafts::delete(app, Kind::Sql, &self.document.link.source) {
+        if choice == drafts::DELETE && drafts::delete(app, drafts::find(Kind::Sql, &self.document.link.source)) {
             return Document::of_link(SQL, app.language()).ok();
         }
         let example = Example::named(choice).map(|example| Document::new(example.link(app.language())));

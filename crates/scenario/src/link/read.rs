@@ -97,9 +97,7 @@ fn read_link(address: &Address, catalogue: Catalogue) -> Read<Link> {
     let mut link = match (listed, protocol) {
         (Some(listed), _) => Link::of_scenario(listed),
         (None, Some(protocol)) => Link::of(Scenario::of(protocol)),
-        (None, None) if id.text() == program::ID => {
-            Link::of(Scenario::of(program::read(id, address.value(program::CODE), catalogue)?))
-        }
+        (None, None) if id.text() == program::ID => Link::of(Scenario::of(program::read(id, address, catalogue)?)),
         (None, None) => {
             let nearest = near(id.text());
             let suggestion = nearest.unwrap_or("…");

@@ -3,6 +3,7 @@
 mod input_error;
 pub mod marks;
 pub mod notices;
+pub mod stored;
 
 pub use input_error::InputError;
 
@@ -12,11 +13,13 @@ use crate::catalogue::Catalogue;
 use crate::link::is_reserved;
 use crate::notation::Notation;
 use crate::window::long_enough;
+use faultline_link::Address;
 use faultline_link::parsing::{InputSlice, Read};
+use faultline_program::LANGUAGE_VERSION;
 pub use faultline_program::examples::{EXAMPLES, Example, TEMPLATE};
 pub use faultline_program::preemption::PREEMPT;
 pub use faultline_program::specification::Specification;
-pub use faultline_program::{Error, ID, Location, NO_ERRORS};
+pub use faultline_program::{Error, ID, Location, NO_ERRORS, SOURCE_BYTES, upgraded};
 use faultline_protocol::Protocol;
 pub use faultline_protocol::Warning;
 use faultline_sim::fault::Fault;
@@ -81,9 +84,10 @@ pub fn erased_evidence(scenario: &Scenario) -> Vec<Warning> {
 }
 
 /// The program that a link's `code` carries.
-pub fn read(path: InputSlice, code: Option<InputSlice>, catalogue: Catalogue) -> Read<&'static dyn Protocol> {
+pub fn read(path: InputSlice, address: &Address, catalogue: Catalogue) -> Read<&'static dyn Protocol> {
+    let code = address.value(CODE);
     let decoded = |code: InputSlice| {
-        faultline_link::packing::unpack(code.text(), faultline_program::SOURCE_BYTES).ok_or_else(|| {
+        stored::unpack(code.text(), notices::version_of(address.text())).ok_or_else(|| {
             code.bad(
                 Text::new("the program is truncated or corrupted", "程序不完整或已损坏"),
                 Text::new("Ask for the full link or the .py file", "请向分享者索取完整链接或 .py 文件"),
@@ -101,9 +105,11 @@ pub fn read(path: InputSlice, code: Option<InputSlice>, catalogue: Catalogue) ->
     })
 }
 
-/// The link of a program, whose `code` this is.
+/// The link of a file's program, whose `code` this is. A file is written for today's language, unless its query says otherwise.
 pub fn link_of_code(code: &str, query: &str) -> String {
-    format!("{PATH}?{query}&{CODE}={code}")
+    let has_model = query.split('&').any(|pair| pair.starts_with("model="));
+    let model = if has_model { String::new() } else { format!("&model={LANGUAGE_VERSION}") };
+    format!("{PATH}?{query}{model}&{CODE}={code}")
 }
 
 /// The number and text of each line that no run of this program and its parameters has reached so far. Empty for a

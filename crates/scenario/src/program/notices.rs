@@ -4,8 +4,8 @@
 //! the line is edited, and never appears on other new code. Until the last one ends or the user dismisses them, the text
 //! is stored with its old version. `static/study/notices.js` does the same for the course's answers.
 
-use super::{CODE, compile, marks};
-use faultline_link::{Address, packing};
+use super::{CODE, marks};
+use faultline_link::Address;
 use faultline_program::{LANGUAGE_VERSION, changed_lines};
 use faultline_text::{Language, Text};
 use serde::Serialize;
@@ -31,13 +31,6 @@ pub fn version_of(link: &str) -> u16 {
     let address = Address::of(link);
     let stated = address.value("model").and_then(|model| model.text().parse().ok());
     address.value(CODE).map_or(LANGUAGE_VERSION, |_| stated.unwrap_or(FIRST_VERSION))
-}
-
-/// The program of an older link, if it no longer compiles.
-pub fn refused_source(link: &str) -> Option<String> {
-    let address = Address::of(link);
-    let code = address.value(CODE).filter(|_| version_of(link) < LANGUAGE_VERSION)?;
-    packing::unpack(code.text(), faultline_program::SOURCE_BYTES).filter(|source| compile(source).is_err())
 }
 
 impl Notices {
@@ -86,6 +79,7 @@ mod tests {
     use super::*;
     use crate::Scenario;
     use crate::link::Link;
+    use crate::program::compile;
 
     const SOURCE: &str = "db = Database(t={})\nclass A(Node):\n    def main(self):\n        db.scan('t')\na = A()\n";
 
@@ -106,14 +100,5 @@ mod tests {
         let link = Link::of(Scenario::of(compile(SOURCE).unwrap())).to_string();
         assert_eq!(Notices::of(SOURCE, version_of(&link)), Notices::default());
         assert_eq!(["1/own", "1/own?model=1&code=x", "1/own?code=x"].map(version_of), [LANGUAGE_VERSION, 1, 1]);
-    }
-
-    #[test]
-    fn only_an_older_link_gives_up_a_program_that_does_not_compile() {
-        let refused = SOURCE.replace("main", "__str__");
-        let link = |source: &str, model: u16| format!("1/own?model={model}&code={}", packing::pack(source));
-        assert_eq!(refused_source(&link(&refused, 1)).as_ref(), Some(&refused));
-        assert_eq!(refused_source(&link(&refused, LANGUAGE_VERSION)), None);
-        assert_eq!(refused_source(&link(SOURCE, 1)), None);
     }
 }

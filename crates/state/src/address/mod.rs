@@ -16,6 +16,7 @@ use faultline_figure::talk::{SLIDE, Talk};
 use faultline_link::{Address, Route as Named};
 use faultline_scenario::catalogue::{Catalogue, Listed};
 use faultline_scenario::link::{self, Link, Picture};
+use faultline_scenario::program;
 use faultline_shop::Design;
 use faultline_sim::time::Instant;
 use faultline_text::{Language, Text};
@@ -149,6 +150,12 @@ pub fn visit(state: &State, text: &str) -> State {
                 open(&mut next, link);
                 return next;
             }
+            // An embed has no editor in which to correct the program.
+            Err(_) if !stays_embedded(state) && !address.is_embed() && is_uncompiled(&address) => {
+                next.frame = Default::default();
+                next.inquiry = None;
+                Ok(Route::Uncompiled(text.into()))
+            }
             Err(problem) => Err(problem),
         },
     };
@@ -161,6 +168,10 @@ pub fn visit(state: &State, text: &str) -> State {
     next.frame.embedded = stays_embedded(state) || address.is_embed();
     next.route = page.unwrap_or_else(|problem| Route::InvalidLink { text: text.into(), problem: Rc::new(*problem) });
     next
+}
+
+fn is_uncompiled(address: &Address) -> bool {
+    address.path().text() == program::PATH && program::stored::refused_source(address.text()).is_some()
 }
 
 /// Presents a talk from the scene with this number, or else from its last.
@@ -407,7 +418,7 @@ pub fn of(state: &State) -> String {
         Route::Comparison(comparison) => [COMPARISON, comparison.0.id, embed].concat(),
         Route::Shop(design) => of_design(design, embed),
         Route::History(packed) => [HISTORY, packed, embed].concat(),
-        Route::Sql(link) => link.to_string(),
+        Route::Sql(link) | Route::Uncompiled(link) => link.to_string(),
         Route::Scenario => {
             let player = &state.player;
             if let Some(beside) = &player.saved_run {

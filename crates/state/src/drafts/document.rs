@@ -2,10 +2,11 @@
 //!
 //! Only typing updates a draft in place. The text is kept first if a paste or a cut replaces any of it, if one edit
 //! replaces most of it, or if deletions in a row remove more than a few words. What the text says plays no part.
+//! The program of a diagram is kept before its first edit, because the diagram is stored with it.
 //!
 //! `static/study/versions.js` has the same rule for the answers of the course.
 
-use super::{Drafts, Kind, Storage};
+use super::{Content, Drafts, Storage};
 
 /// How many characters, apart from white space, can be deleted in a row before the text is kept.
 pub(super) const DELETED_MAX: usize = 40;
@@ -20,9 +21,7 @@ pub enum Input {
 
 #[derive(Clone)]
 pub struct Document {
-    text: String,
-    /// What is stored with the text: see [`Draft::link`](super::Draft::link).
-    link: String,
+    content: Content,
     /// The text before the latest deletions in a row. `None` if it needs no keeping: it has been kept, or is an example.
     undeleted: Option<String>,
     /// How many characters those deletions have removed.
@@ -40,74 +39,102 @@ enum Origin {
 }
 
 impl Document {
-    /// Opens a text. Nothing is stored until it is edited or saved, and typing then continues the draft that has it.
+    /// Opens a draft or a link. Nothing is stored until it is edited or saved, and typing then continues the draft that has it.
+    pub fn of(content: Content) -> Document {
+        Document { undeleted: Some(content.text.clone()), content, deleted: 0, origin: Origin::Own }
+    }
+
     pub fn new(link: String, text: String) -> Document {
-        Document { undeleted: Some(text.clone()), text, link, deleted: 0, origin: Origin::Own }
+        Document::of(Content { link, text, diagram: None })
     }
 
     pub fn example(link: String, text: String) -> Document {
-        Document { undeleted: None, text, link, deleted: 0, origin: Origin::Example }
+        Document::new(link, text).into_example()
+    }
+
+    pub(crate) fn into_example(self) -> Document {
+        Document { undeleted: None, origin: Origin::Example, ..self }
+    }
+
+    pub fn content(&self) -> &Content {
+        &self.content
     }
 
     pub fn text(&self) -> &str {
-        &self.text
+        &self.content.text
     }
 
     pub fn link(&self) -> &str {
-        &self.link
+        &self.content.link
     }
 
     /// Stores the text, unless it is an unedited example.
     pub fn save(&self, drafts: &mut Drafts<impl Storage>) {
         if self.origin != Origin::Example {
-            drafts.save(&self.link, &self.text, None);
+            drafts.save(&self.content, None);
         }
     }
 
-    /// Takes a change of the settings, and stores it if the text is a draft.
+    /// Takes a change of the settings, and stores it if the text is a draft. An edit of the figure makes it one.
     pub fn change_settings(&mut self, drafts: &mut Drafts<impl Storage>, link: String) {
-        if link != self.link && drafts.find(Kind::of(&link), &self.text).is_some() {
-            drafts.save(&link, &self.text, None);
+        if link == self.content.link {
+            return;
         }
-        self.link = link;
+
+        let changed = Content { link, ..self.content.clone() };
+        if drafts.continued_by(&self.content).is_some() || !changed.has_figure_of(&self.content) {
+            drafts.save(&changed, Some(&self.content));
+            if self.origin == Origin::Example {
+                self.origin = Origin::Own;
+            }
+        }
+        self.content = changed;
+    }
+
+    /// Stores another form of the same work in its place, such as the program of a diagram.
+    pub(crate) fn rewrite(&mut self, drafts: &mut Drafts<impl Storage>, content: Content) {
+        drafts.save(&content, Some(&self.content));
+        *self = Document::of(content);
     }
 
     /// Takes an edited text, and stores it.
     pub fn edit(&mut self, drafts: &mut Drafts<impl Storage>, text: String, input: Input) {
-        if text == self.text {
+        if text == self.content.text {
             return;
         }
 
-        let change = Change::between(&self.text, &text);
+        let change = Change::between(&self.content.text, &text);
         let is_partial = !change.is_most();
         self.deleted += change.removed;
 
         let is_kept_whole = match self.origin {
             Origin::Example => false,
-            Origin::Own => input == Input::Clipboard || !is_partial,
+            Origin::Own => input == Input::Clipboard || !is_partial || self.content.diagram.is_some(),
             Origin::OtherDraft => true,
         };
         let kept = if is_kept_whole {
             self.undeleted = None;
-            Some(self.text.clone())
+            Some(self.content.clone())
         } else {
-            self.undeleted.take_if(|_| self.deleted > DELETED_MAX)
+            self.undeleted.take_if(|_| self.deleted > DELETED_MAX).map(|text| Content::new(&self.content.link, &text))
         };
 
         // While storage refuses the version to keep, the draft is its best copy.
         let mut is_superseded = self.origin != Origin::Example;
-        if let Some(kept) = kept.filter(|kept| !kept.trim().is_empty()) {
-            is_superseded &= drafts.keep(&self.link, &kept, is_partial) && kept != self.text;
+        if let Some(kept) = kept.filter(|kept| !kept.text.trim().is_empty()) {
+            is_superseded &= drafts.keep(&kept, is_partial) && kept.text != self.content.text;
         }
 
-        let is_other_draft = drafts.find(Kind::of(&self.link), &text).is_some();
-        drafts.save(&self.link, &text, is_superseded.then_some(&self.text));
-        self.origin = if is_other_draft { Origin::OtherDraft } else { Origin::Own };
+        let mut edited = Content::new(&self.content.link, &text);
+        let other_draft = drafts.continued_by(&edited);
+        self.origin = if other_draft.is_some() { Origin::OtherDraft } else { Origin::Own };
+        edited.diagram = other_draft.and_then(|draft| draft.content.diagram);
+        drafts.save(&edited, is_superseded.then_some(&self.content));
         if change.inserted > 0 {
-            self.undeleted = Some(text.clone());
+            self.undeleted = Some(text);
             self.deleted = 0;
         }
-        self.text = text;
+        self.content = edited;
     }
 }
 

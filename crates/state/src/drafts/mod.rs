@@ -3,17 +3,19 @@
 //! [`Drafts`] is what a browser has stored, and a [`Document`] is the text in an editor. The document decides when an
 //! edit updates its draft, and when the text before it is kept as well.
 //!
-//! A draft is identified by its text, and stored under the time of its last edit. An edit writes a new record and then
-//! removes that of the text it started from, so a tab never overwrites what another tab has written.
+//! A draft is its text, its faults and its figure, and is stored under the time of its last edit. An edit writes a new record,
+//! and then removes only those that hold nothing but what it started from or ends with. So neither another tab nor another
+//! link with the same text overwrites anything.
 
+mod content;
 mod document;
 #[cfg(test)]
-mod tests;
+pub(crate) mod tests;
 
+pub use content::{Content, Diagram};
 pub use document::{Document, Input, is_mostly_replaced};
 
 use faultline_link::{Address, Route};
-use faultline_scenario::program::{CODE, PATH};
 use std::cmp::Reverse;
 
 /// The link of every talk's draft. Its text is the talk's whole link.
@@ -50,42 +52,34 @@ impl Kind {
     }
 }
 
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct Draft {
     pub edited_ms: u64,
-    /// Its page and settings. A program's link is that of its last version that compiled.
-    pub link: String,
-    pub text: String,
+    pub content: Content,
     /// Whether an edit replaced only a part of it. Such versions are listed after the drafts.
     pub is_earlier: bool,
 }
 
 impl Draft {
-    /// A record is the link, a newline and the text. In place of its link, a program may have only the link's `code`.
-    pub fn read(edited_ms: u64, record: &str) -> Option<Draft> {
-        let (head, text) = record.split_once('\n')?;
-        let link = head.strip_prefix(EARLIER).unwrap_or(head);
-        let link = if link.contains('/') { link.to_owned() } else { format!("{PATH}?{CODE}={link}") };
-        Some(Draft { edited_ms, link, text: text.to_owned(), is_earlier: head.starts_with(EARLIER) })
+    fn read(edited_ms: u64, record: &str) -> Option<Draft> {
+        let earlier = record.strip_prefix(EARLIER);
+        Some(Draft { edited_ms, content: Content::read(earlier.unwrap_or(record))?, is_earlier: earlier.is_some() })
     }
 
     /// Its first line with words, which is usually a docstring or a comment. For a talk, its first scenario.
     pub fn title(&self) -> &str {
-        if Kind::of(&self.link) == Kind::Talk {
-            return self.text.split(['=', ';', '&']).nth(1).unwrap_or_default();
+        let text = &self.content.text;
+        if self.content.kind() == Kind::Talk {
+            return text.split(['=', ';', '&']).nth(1).unwrap_or_default();
         }
 
-        let mut lines = self.text.lines().map(|line| line.trim_matches(['"', '\'', '#', '-', ' ']));
+        let mut lines = text.lines().map(|line| line.trim_matches(['"', '\'', '#', '-', ' ']));
         // A paste can begin with a rule or a code fence.
         lines.find(|line| line.contains(char::is_alphanumeric) && !line.starts_with("```")).unwrap_or_default()
     }
 
     fn record(&self) -> String {
-        [if self.is_earlier { EARLIER } else { "" }, &self.link, "\n", &self.text].concat()
-    }
-
-    fn has(&self, kind: Kind, text: &str) -> bool {
-        Kind::of(&self.link) == kind && self.text == text
+        [if self.is_earlier { EARLIER } else { "" }, &self.content.record()].concat()
     }
 }
 
@@ -102,13 +96,25 @@ impl<S: Storage> Drafts<S> {
     pub fn list(&self, kind: Kind) -> Vec<Draft> {
         let mut drafts = self.stored();
         drafts.extend(self.unsaved.iter().cloned());
-        drafts.retain(|draft| Kind::of(&draft.link) == kind);
+        drafts.retain(|draft| draft.content.kind() == kind);
         drafts.sort_unstable_by_key(|draft| (draft.is_earlier, Reverse(draft.edited_ms)));
         drafts
     }
 
     pub fn find(&self, kind: Kind, text: &str) -> Option<Draft> {
-        self.list(kind).into_iter().find(|draft| draft.text == text)
+        self.list(kind).into_iter().find(|draft| draft.content.text == text)
+    }
+
+    /// The draft that an editor with this content has open.
+    pub fn continued_by(&self, content: &Content) -> Option<Draft> {
+        self.list(content.kind()).into_iter().find(|draft| content.continues(&draft.content))
+    }
+
+    /// The draft that has the program of this diagram.
+    pub fn converted_from(&self, diagram: &str) -> Option<Draft> {
+        let has_it =
+            |draft: &Draft| draft.content.diagram.as_ref().is_some_and(|own| own.text.trim() == diagram.trim());
+        self.list(Kind::Program).into_iter().find(has_it)
     }
 
     /// Whether closing the tab would lose something.
@@ -116,17 +122,17 @@ impl<S: Storage> Drafts<S> {
         !self.unsaved.is_empty()
     }
 
-    /// Makes a text the draft that was edited last, in place of the `previous` one. A blank text is not stored.
-    pub fn save(&mut self, link: &str, text: &str, previous: Option<&str>) {
-        let kind = Kind::of(link);
-        let is_superseded = |draft: &Draft| draft.has(kind, text) || previous.is_some_and(|it| draft.has(kind, it));
+    /// Makes this the draft that was edited last, in place of the `previous` one. A blank text is not stored.
+    pub fn save(&mut self, content: &Content, previous: Option<&Content>) {
+        let is_superseded =
+            |draft: &Draft| content.covers(&draft.content) || previous.is_some_and(|it| it.covers(&draft.content));
         let stored = self.stored();
-        let draft = self.new_draft(&stored, link, text);
+        let draft = self.new_draft(&stored, content);
         let mut superseded: Vec<u64> = stored.iter().filter(|it| is_superseded(it)).map(|it| it.edited_ms).collect();
         self.unsaved.retain(|draft| !is_superseded(draft));
 
         let record = draft.record();
-        if !text.trim().is_empty() && !self.storage.write(draft.edited_ms, &record) {
+        if !content.text.trim().is_empty() && !self.storage.write(draft.edited_ms, &record) {
             // Storage that has no room for both versions may have room for one.
             let is_overwritten = superseded.pop().is_some_and(|time_ms| self.storage.write(time_ms, &record));
             if !is_overwritten {
@@ -140,19 +146,19 @@ impl<S: Storage> Drafts<S> {
         }
     }
 
-    /// Makes sure that a text is listed, without counting that as an edit. Returns whether storage has it.
-    fn keep(&mut self, link: &str, text: &str, is_earlier: bool) -> bool {
-        let kind = Kind::of(link);
+    /// Makes sure that this is listed, without counting that as an edit. Returns whether storage has it.
+    fn keep(&mut self, content: &Content, is_earlier: bool) -> bool {
         let stored = self.stored();
-        if let Some(draft) = stored.iter().find(|draft| draft.has(kind, text)) {
-            if draft.is_earlier != is_earlier {
+        if let Some(draft) = stored.iter().find(|draft| draft.content.covers(content)) {
+            // One with more than this is another draft, which stays as it is.
+            if draft.is_earlier != is_earlier && content.covers(&draft.content) {
                 self.storage.write(draft.edited_ms, &Draft { is_earlier, ..draft.clone() }.record());
             }
             return true;
         }
 
-        self.unsaved.retain(|draft| !draft.has(kind, text));
-        let draft = Draft { is_earlier, ..self.new_draft(&stored, link, text) };
+        self.unsaved.retain(|draft| !content.covers(&draft.content));
+        let draft = Draft { is_earlier, ..self.new_draft(&stored, content) };
         let is_stored = self.storage.write(draft.edited_ms, &draft.record());
         if !is_stored {
             self.unsaved.push(draft);
@@ -161,13 +167,13 @@ impl<S: Storage> Drafts<S> {
     }
 
     /// Deletes a draft, and uses its room for what is unsaved.
-    pub fn delete(&mut self, kind: Kind, text: &str) {
-        for draft in self.stored().iter().filter(|draft| draft.has(kind, text)) {
+    pub fn delete(&mut self, deleted: &Draft) {
+        for draft in self.stored().iter().filter(|draft| draft.content == deleted.content) {
             self.storage.remove(draft.edited_ms);
         }
         for draft in std::mem::take(&mut self.unsaved) {
-            if !draft.has(kind, text) {
-                self.keep(&draft.link, &draft.text, draft.is_earlier);
+            if draft.content != deleted.content {
+                self.keep(&draft.content, draft.is_earlier);
             }
         }
     }
@@ -177,9 +183,9 @@ impl<S: Storage> Drafts<S> {
     }
 
     /// It is later than all others, even if the clock has stood still or gone back.
-    fn new_draft(&self, stored: &[Draft], link: &str, text: &str) -> Draft {
+    fn new_draft(&self, stored: &[Draft], content: &Content) -> Draft {
         let after_others = stored.iter().chain(&self.unsaved).map(|draft| draft.edited_ms.saturating_add(1));
         let edited_ms = after_others.fold(self.storage.now_ms(), u64::max);
-        Draft { edited_ms, link: link.to_owned(), text: text.to_owned(), is_earlier: false }
+        Draft { edited_ms, content: content.clone(), is_earlier: false }
     }
 }

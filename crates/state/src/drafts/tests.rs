@@ -10,7 +10,7 @@ const EXAMPLE: &str = "\"\"\"\nAn example that comes with the site, and is long 
 
 /// One browser's storage, which its tabs share. Its clock stands still.
 #[derive(Clone, Default)]
-struct Profile {
+pub(crate) struct Profile {
     records: Rc<RefCell<BTreeMap<u64, String>>>,
     bytes_max: Option<usize>,
 }
@@ -39,6 +39,13 @@ impl Storage for Profile {
     }
 }
 
+impl Profile {
+    /// As a new tab sees them.
+    pub(crate) fn drafts(&self) -> Drafts<Profile> {
+        Drafts { storage: self.clone(), unsaved: Vec::new() }
+    }
+}
+
 struct Tab {
     drafts: Drafts<Profile>,
     document: Document,
@@ -47,9 +54,9 @@ struct Tab {
 impl Tab {
     /// It shows the draft that was edited last, or else the example.
     fn open(profile: &Profile) -> Tab {
-        let drafts = Drafts { storage: profile.clone(), unsaved: Vec::new() };
+        let drafts = profile.drafts();
         let document = match drafts.list(Kind::Program).into_iter().next() {
-            Some(draft) => Document::new(draft.link, draft.text),
+            Some(draft) => Document::of(draft.content),
             None => Document::example(LINK.to_owned(), EXAMPLE.to_owned()),
         };
         Tab { drafts, document }
@@ -88,7 +95,7 @@ impl Tab {
     }
 
     fn texts(&self) -> Vec<String> {
-        self.drafts.list(Kind::Program).into_iter().map(|draft| draft.text).collect()
+        self.drafts.list(Kind::Program).into_iter().map(|draft| draft.content.text).collect()
     }
 }
 
@@ -174,7 +181,7 @@ fn full_storage_keeps_the_old_text_and_takes_the_new_one_once_there_is_room() {
     assert_eq!(tab.texts(), [design(2), first.clone()]);
     assert_eq!(Tab::open(&profile).texts(), std::slice::from_ref(&first));
 
-    tab.drafts.delete(Kind::Program, &first);
+    tab.drafts.delete(&tab.drafts.find(Kind::Program, &first).unwrap());
     assert!(!tab.drafts.has_unsaved());
     assert_eq!(Tab::open(&profile).texts(), [design(2)]);
 }
@@ -185,9 +192,8 @@ fn records_with_only_a_code_or_options_are_drafts_of_their_pages() {
     profile.write(5, "AAz\nprint(\n\n");
     profile.write(6, "1/sql?engine=mysql\nBEGIN;");
     let drafts = Tab::open(&profile).drafts;
-    let draft = |edited_ms, link: &str, text: &str| {
-        [Draft { edited_ms, link: link.to_owned(), text: text.to_owned(), is_earlier: false }]
-    };
+    let draft =
+        |edited_ms, link: &str, text: &str| [Draft { edited_ms, content: Content::new(link, text), is_earlier: false }];
     assert_eq!(drafts.list(Kind::Program), draft(5, LINK, "print(\n\n"));
     assert_eq!(drafts.list(Kind::Sql), draft(6, "1/sql?engine=mysql", "BEGIN;"));
 }

@@ -37,7 +37,7 @@ use crate::ui::views::steps::{PairView, StepsView, SubjectAlone};
 use actions::actions;
 use drawer::Drawer;
 use faultline_scenario::link::{Only, Picture};
-use faultline_state::words;
+use faultline_state::{Route, words};
 use faultline_text::Text;
 pub use header::figure_notice;
 use header::header;
@@ -52,9 +52,10 @@ const STEPS_HINT: Text = Text::new(
 
 #[component]
 pub fn ScenarioPage(AppProps { app }: &AppProps) -> Html {
+    let has_run = app.state.route == Route::Scenario;
     html! {
         <main class="page">
-            if app.state.player.run.scenario.own_source().is_some() {
+            if !has_run || app.state.player.run.scenario.own_source().is_some() {
                 <Playground app={app.clone()} />
             } else if app.state.player.is_sandbox() && app.state.frame.only.is_none() {
                 { sandbox::screen(app) }
@@ -65,7 +66,7 @@ pub fn ScenarioPage(AppProps { app }: &AppProps) -> Html {
             } else {
                 { screen(app, Classes::new(), Html::default()) }
             }
-            if !app.state.frame.embedded && !app.state.player.is_endless() { <Deferred content={Content::Full(app.clone(), sections)} /> }
+            if has_run && !app.state.frame.embedded && !app.state.player.is_endless() { <Deferred content={Content::Full(app.clone(), sections)} /> }
             if app.state.player.popover.is_some() { <Popover app={app.clone()} /> }
         </main>
     }
@@ -82,7 +83,8 @@ fn with_source(app: &AppContext) -> Html {
 
 /// The part of the page above the fold. The playground adds its own classes and `panes` to the grid.
 pub fn screen(app: &AppContext, class: Classes, panes: Html) -> Html {
-    let drawer = Drawer::open(app);
+    let has_run = app.state.route == Route::Scenario;
+    let drawer = Drawer::open(app).filter(|_| has_run);
     let search = app.state.default_search();
     let result = search.map(|search| if search.is_in_front { "with-result result-in-front" } else { "with-result" });
     let panel = |app: &AppContext| html! { <ResultPanel app={app.clone()} /> };
@@ -90,10 +92,12 @@ pub fn screen(app: &AppContext, class: Classes, panes: Html) -> Html {
         classes!(app.state.is_figure_whole().then_some("whole-figure"), app.state.is_document().then_some("document"));
     html! {
         <div class={classes!("screen", layout, drawer.map(|_| "with-drawer"), result, class)}>
-            <Deferred content={Content::Full(app.clone(), header)} />
+            if has_run { <Deferred content={Content::Full(app.clone(), header)} /> }
             { panes }
-            { stage(app) }
-            <Deferred content={Content::Static(app.clone(), actions)} />
+            if has_run {
+                { stage(app) }
+                <Deferred content={Content::Static(app.clone(), actions)} />
+            }
             if search.is_some() { <Deferred content={Content::Static(app.clone(), panel)} /> }
             if let Some(drawer) = drawer { { drawer.draw(app) } }
         </div>
