@@ -4,7 +4,7 @@ use super::comparison::ComparisonPage;
 use super::context::{AppContext, Dialog, Dispatcher, Store};
 use super::deferred::{Content, Deferred};
 use super::embedding;
-use super::figure::Editor;
+use super::figure::{self, Editor};
 use super::jobs::use_jobs;
 use super::page::bad_link::BadLinkPage;
 use super::page::bar::bar;
@@ -113,6 +113,16 @@ pub fn App() -> Html {
             spawn_local(async move {
                 chunks::input_handlers_loaded().await;
                 import::install(&dispatcher);
+            });
+        }
+    });
+    use_effect_with((state.frame.embedded, app.dispatcher.clone()), |(is_embedded, dispatcher)| {
+        if !is_embedded && let Some(stored) = environment::kept_in_tab(environment::EDITOR_KEY) {
+            let dispatcher = dispatcher.clone();
+            spawn_local(async move {
+                if chunks::load_input_handlers().await {
+                    figure::reopen(&dispatcher, &stored);
+                }
             });
         }
     });

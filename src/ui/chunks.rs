@@ -104,6 +104,11 @@ pub async fn load_searches() -> bool {
     request("searches").await
 }
 
+/// Loads the code that handles input. False if the user has given up.
+pub async fn load_input_handlers() -> bool {
+    request("").await
+}
+
 /// Waits until the user's input has loaded the code that handles it.
 pub async fn input_handlers_loaded() {
     drop(JsFuture::from(when_loaded("")).await);

@@ -56,18 +56,19 @@ impl Dispatcher {
         Dispatcher { reducer, now, playhead, dialog }
     }
 
+    pub fn open(&self, dialog: Dialog) {
+        self.dialog.set(dialog);
+        // New edits are added to those that the figure has.
+        if dialog == Dialog::FigureEditor {
+            self.emit(Action::HideEdits(false));
+        }
+        self.emit(Action::Share(true));
+    }
+
     /// A click handler that opens a dialog.
     pub fn opening(&self, dialog: Dialog) -> Callback<MouseEvent> {
-        let setter = self.dialog.clone();
         let dispatcher = self.clone();
-        self.on(move |_| {
-            setter.set(dialog);
-            // New edits are added to those that the figure has.
-            if dialog == Dialog::FigureEditor {
-                dispatcher.emit(Action::HideEdits(false));
-            }
-            Action::Share(true)
-        })
+        Callback::from(move |_| dispatcher.open(dialog))
     }
 
     /// The current state, for callbacks that run after rendering.

@@ -15,6 +15,8 @@
 //! - `faultline.course.1.<kind>.<id>`: one JSON record of the course or the flashcards, which
 //!   `static/study/progress.js` defines.
 //! - `faultline.try.<id>`, in session storage: the place in a sandbox's try. A stop's own iframe keeps it too.
+//! - `faultline.editor`, in session storage: the figure whose editor is open, and the try that is being recorded.
+//! - `faultline.slide`, in session storage: the step of a talk's slide.
 
 use super::views::Breakpoint;
 use faultline_scenario::link::Picture;
@@ -30,6 +32,9 @@ const PICTURE_KEY: &str = "faultline.picture";
 /// Storage keys of the user's theme and language. `boot.js` reads them before the first paint.
 const THEME_KEY: &str = "faultline.theme";
 const LANGUAGE_KEY: &str = "faultline.language";
+
+/// The session's key of the open figure editor.
+pub const EDITOR_KEY: &str = "faultline.editor";
 
 pub fn window() -> Window {
     gloo::utils::window()
@@ -203,10 +208,28 @@ pub fn storage() -> Option<Storage> {
     if is_framed() { None } else { window().local_storage().ok().flatten() }
 }
 
+/// What a reload of this tab keeps. A post's figure always opens as its author has left it.
+fn tab_storage() -> Option<Storage> {
+    if is_framed() && !is_at_stop() { None } else { window().session_storage().ok().flatten() }
+}
+
+pub fn kept_in_tab(key: &str) -> Option<String> {
+    tab_storage()?.get_item(key).ok().flatten()
+}
+
+/// As [`store`], for as long as the tab is open.
+pub fn keep_in_tab(key: &str, value: Option<&str>) {
+    write(tab_storage(), key, value);
+}
+
 /// Stores a value, or removes the key for `None`.
 pub fn store(key: &str, value: Option<&str>) {
-    if let Some(storage) = storage() {
-        // If storage is full or blocked, the preference lasts until the page is closed.
+    write(storage(), key, value);
+}
+
+fn write(storage: Option<Storage>, key: &str, value: Option<&str>) {
+    if let Some(storage) = storage {
+        // If storage is full or blocked, the value lasts until the page is closed.
         drop(match value {
             Some(value) => storage.set_item(key, value),
             None => storage.remove_item(key),

@@ -11,7 +11,7 @@ import { axe } from "./lib/axe.mjs";
 import { faultline } from "./lib/command.mjs";
 import { copy, editor, write } from "./lib/figure.mjs";
 import { site } from "./lib/stage.mjs";
-import { fastForward } from "./lib/wait.mjs";
+import { fastForward, idle } from "./lib/wait.mjs";
 
 const payout = `CHECKS_KEY = param(False)
 
@@ -175,6 +175,46 @@ test("a try is recorded on a program, and its fix stands beside the bug", async 
       });
     }
   }));
+
+test("a reload keeps the editor and its recording, which stays out of the figure's own run", () =>
+  visiting("1/2pc-sandbox", moving, async (page) => {
+    await editor(page);
+    await page.reload();
+    await page.locator("#record-try").click();
+    const recording = page.locator(".figure-recording");
+    await recording.getByRole("button", { name: "Place an order" }).click();
+    await recording.getByRole("button", { name: "Mistake" }).click();
+    await page.locator(".live-menu button").nth(1).click();
+    await recording.locator("#play").click();
+    await idle(page);
+    assert.doesNotMatch(page.url(), /place-order|mistake/);
+
+    await page.reload();
+    await page.locator("#stop-recording").click();
+    await page.locator("#try-0-step-0").waitFor();
+    const [run, ...keys] = (await copy(page, "#copy-edits")).split("\n").slice(1);
+    assert.doesNotMatch(run, /place-order/);
+    assert.match(keys.join(" "), /set = "mistake=prepared-timeout-abort".*do = "cl:place-order"/);
+
+    await page.locator("#close-sharing").click();
+    await page.locator("dialog.sharing").waitFor({ state: "detached" });
+    await page.reload();
+    await page.locator("#composed").waitFor();
+    await idle(page);
+    assert.equal(await page.locator("dialog.sharing").count(), 0);
+  }));
+
+test("the fixes on offer are those of the last try, whichever the preview shows", async () => {
+  const file = join(await mkdtemp(join(tmpdir(), "composer-")), "post.md");
+  const tries = "[[try]]\nkind = 'work'\nends = '1s'\n[[try]]\nkind = 'break'\nset = 'mistake=prepared-timeout-abort'\nends = '1s'";
+  await writeFile(file, `\`\`\`toml faultline\nrun = '1/2pc-sandbox'\n${tries}\n\`\`\`\n`);
+  await visiting((await faultline("link", file)).output.trim(), laptop, async (page) => {
+    await editor(page);
+    await page.locator(".figure-preview #try-0[aria-current]").waitFor();
+    const offered = await page.locator("#fix-setting option[value^=mistake]").evaluateAll((all) => all.map((it) => it.value));
+    assert.deepEqual(offered, ["mistake=none", "mistake=prepared-timeout-commit"]);
+  });
+});
 
 test("composed figures play independently, also behind a redirect", async () => {
   const moved = createServer((request, response) => response.writeHead(301, { location: site.url }).end());

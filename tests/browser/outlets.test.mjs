@@ -2,14 +2,16 @@
 // tests/command_line/outlets.rs crosses every kind of link with every outlet.
 
 import assert from "node:assert/strict";
-import { readFile } from "node:fs/promises";
+import { mkdtemp, readFile, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { test } from "node:test";
 import { chargedTwice, inPost, laptop, phone, visiting } from "./lib/author.mjs";
 import { faultline } from "./lib/command.mjs";
 import { copy, editor, rename, row, rowsWith, write } from "./lib/figure.mjs";
 import { share, unfold } from "./lib/laboratory.mjs";
 import { browser } from "./lib/stage.mjs";
-import { idle } from "./lib/wait.mjs";
+import { fastForward, idle } from "./lib/wait.mjs";
 
 const NAME = "checkout-service";
 const NOTE = "Our retry";
@@ -211,6 +213,99 @@ test("a new name reaches a sandbox's buttons, its tries and its slide, which can
     await page.locator(".presenting").getByRole("button", { name: "Worker A: acquire" }).waitFor();
     assert.doesNotMatch(await page.locator(".presenting").textContent(), /Client 1/);
   }));
+
+const herd = `
+run = "1/zookeeper-lock-sandbox?work=5min&clients=4&do=c1@100ms:acquire&do=c2@600ms:acquire&do=c3@1100ms:acquire&do=c4@2600ms:acquire"
+title = "Who wakes up?"
+caption = "Four clients queue."
+hide = ["r"]
+controls = [{ use = "crash:c4", name = "Pull the plug" }, "reset"]
+
+[[try]]
+name = "Everybody watches the holder's znode"
+set = "watch=first"
+beside = "watch=predecessor"
+ends = "2s"
+result = "The whole queue woke up."
+step = [{ wait = "2s", say = "Let go.", do = "c1:release" }, { wait = "2s", say = "Now the last one.", crash = "c4" }]
+`;
+
+async function linkOf(block) {
+  const file = join(await mkdtemp(join(tmpdir(), "outlets-")), "post.md");
+  await writeFile(file, `\`\`\`toml faultline${block}\`\`\`\n`);
+  return (await faultline("link", file)).output.trim();
+}
+
+const OUTLETS = {
+  page: (link) => link,
+  embed: (link) => `${link}&embed=1`,
+  slide: (link) => `1/talk?scene=${link.slice(2).replaceAll(/[?&]/g, ";")}`,
+};
+const wide = { viewport: { width: 1100, height: 800 }, reducedMotion: "no-preference", picture: null };
+const texts = async (elements) => (await elements.allTextContents()).map(unbroken);
+
+for (const [outlet, addressOf] of Object.entries(OUTLETS)) {
+  test(`the ${outlet} of a composed figure has its inputs, its tries, its second run and only its controls`, async () => {
+    await visiting(addressOf(await linkOf(herd)), wide, async (page) => {
+      const figure = page.locator("#composed");
+      await figure.locator("#proceed", { hasText: "release" }).waitFor();
+      for (const words of ["Who wakes up?", "Four clients queue."]) assert.equal(await page.locator("main").getByText(words).count(), 1);
+      assert.equal(await figure.locator(".live-picture:visible").count(), 2);
+      assert.ok(await figure.locator("#try-0").evaluate((tab) => tab.scrollWidth <= tab.clientWidth && tab.scrollHeight <= tab.clientHeight));
+
+      await fastForward(page);
+      for (const hasText of ["release", "Pull the plug"]) await figure.locator("#proceed", { hasText }).click();
+      await figure.locator(".is-result", { hasText: "The whole queue woke up." }).waitFor();
+      assert.match(await figure.locator("#flow").textContent(), /3 woken/);
+      assert.equal(await figure.locator("#proceed").textContent(), "Start over");
+
+      await figure.locator("#leave-try").click();
+      await figure.locator("#start-over").waitFor();
+      assert.deepEqual(await texts(figure.locator(".live-tools > *")), ["Pulltheplug", "Reset"]);
+    });
+  });
+
+  test(`the ${outlet} of a composed figure can start over at the limit of its run`, () =>
+    visiting(addressOf("1/raft-sandbox?figure.controls=crash:s1&t=85.3s"), wide, async (page) => {
+      await fastForward(page);
+      await page.locator("#composed #flow").press("Space");
+      await page.getByText("This run has reached its length limit.").waitFor();
+      assert.deepEqual(await texts(page.locator(".live-tools > *")), ["Startover"]);
+      await page.locator("#start-over").click();
+      await page.getByRole("button", { name: "Crash Server 1" }).waitFor();
+    }));
+}
+
+test("another figure in the same frame has nothing of the last one's try", () =>
+  visiting("1/redis-lock-sandbox?figure.controls=tries&embed=1", laptop, async (page) => {
+    await page.locator("#proceed").waitFor();
+    await page.evaluate(() => (location.hash = location.hash.replace("=tries", "=reset")));
+    await page.locator("#start-over").waitFor();
+    assert.deepEqual(await texts(page.locator("#composed button")), ["Reset"]);
+  }));
+
+test("a reload keeps a slide at its step", async () => {
+  for (const [scene, advance] of [
+    ["redis-lock-pause;picture=steps", (page) => page.keyboard.press("PageDown")],
+    ["redis-lock-pause;picture=timeline", (page) => page.keyboard.press("PageDown")],
+    ["2pc-sandbox;figure.controls=tries", (page) => page.locator("#try-1").click()],
+  ]) {
+    await visiting(`1/talk?scene=2pc-all-yes&scene=${scene}&slide=2`, laptop, async (page) => {
+      const said = () => page.locator(".presenting :is(h1, .live-guide p)").allTextContents();
+      await page.locator(".presenting .shown svg").first().waitFor();
+      await idle(page);
+      const first = await said();
+      for (let steps = 0; steps < 3; steps++) await advance(page);
+      await idle(page);
+      const left = await said();
+      assert.notDeepEqual(left, first);
+
+      await page.reload();
+      await page.locator(".presenting").getByText(left.at(-1)).first().waitFor();
+      assert.deepEqual(await said(), left);
+    });
+  }
+});
 
 test("a link that is too long gets a warning, and no QR code", () =>
   visiting("1/own", laptop, async (page) => {

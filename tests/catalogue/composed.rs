@@ -11,6 +11,7 @@ use faultline_picture::live::{Direction, Key, Stage};
 use faultline_protocol::Value;
 use faultline_protocol::card::literal;
 use faultline_scenario::link::{Link, Picture};
+use faultline_scenario::notation::Notation;
 use faultline_sim::time::{Instant, Span};
 use faultline_sim::trace::NodeId;
 use faultline_text::Language;
@@ -139,7 +140,7 @@ fn with_recorded_break(link: &str) -> Option<(ShownRun, Played)> {
     player.follow(index, &mut |_, _| {});
 
     let original = Played::of(&player.run, false)?;
-    let recording = Recording::of(&player.run, start.scenario.values.clone(), player.now);
+    let recording = Recording::of(&player.run, &start.scenario, player.now);
     Some((changed(start, [Change::AddTry(recording)]), original))
 }
 
@@ -190,6 +191,127 @@ fn a_try_does_not_pass_by_ending_before_its_violation() {
     let (sentence, outcome) = played.said_at(played.end());
     assert_eq!((outcome.unwrap().grade == Grade::Bad, sentence.en != "All is well."), (has_failed, has_failed));
     assert!(played.end() > Instant::START);
+}
+
+/// Plays the try with this index, and gives its run, its end, its sentence and its grade.
+fn result_of(figure: &ShownRun, index: usize) -> (ShownRun, Instant, String, Grade) {
+    let played = Played::up_to(Guide::start(figure, index).unwrap(), figure.warmed_up(), usize::MAX).unwrap();
+    let end = played.end();
+    let (sentence, outcome) = played.said_at(end);
+    let grade = outcome.unwrap().grade;
+    (played.run, end, sentence.to_string(), grade)
+}
+
+/// In link syntax, without their times.
+fn inputs(run: &ShownRun) -> Vec<String> {
+    let notation = Notation::new(run.scenario.protocol, &run.topology);
+    let timeless = |text: String| match text.split_once('@') {
+        Some((node, rest)) => format!("{node}{}", rest.find(':').map_or("", |colon| &rest[colon..])),
+        None => text,
+    };
+    run.scenario.faults.iter().map(|fault| timeless(notation.write(fault))).collect()
+}
+
+const QUEUE: &str = "1/zookeeper-lock-sandbox?work=5min&do=c1@100ms:acquire&do=c2@600ms:acquire&do=c3@4s:acquire";
+const QUEUED: [&str; 3] = ["do=c1:acquire", "do=c2:acquire", "do=c3:acquire"];
+const NOT_AS_RECORDED: &str = "This try no longer ends as it was recorded.";
+
+fn releasing(client: &str) -> String {
+    format!("1\n2kind\twork\n2ends\t2s\n2result\tReleased.\n2step\n3\n4do\t{client}:release")
+}
+
+#[test]
+fn every_try_starts_from_the_inputs_of_its_link_whatever_has_been_played() {
+    let figure =
+        described(QUEUE, &format!("0try\n{}\n2set\tclients=2\n{}\n2set\tclients=3", releasing("c1"), releasing("c1")));
+    let (smaller, ..) = result_of(&figure, 0);
+    assert_eq!(inputs(&smaller), ["do=c1:acquire", "do=c2:acquire", "do=c1:release"]);
+
+    let reloaded = run(&Link::of(smaller.scenario.clone()).to_string());
+    let (whole, end, sentence, grade) = result_of(&reloaded, 1);
+    assert_eq!(inputs(&whole), [&QUEUED[..], &["do=c1:release"]].concat());
+    assert!(end > Instant::START + Span::seconds(4), "its step comes after the last input");
+    assert_eq!((sentence.as_str(), grade), ("Released.", Grade::Good));
+}
+
+#[test]
+fn a_link_without_a_copy_of_its_inputs_keeps_those_of_its_warm_up() {
+    let mut link = Link::read(QUEUE, KNOWN).unwrap();
+    let lines = format!("0warm-up\t5s\n0try\n{}", releasing("c1"));
+    link.scenario.figure_edits = described("1/zookeeper-lock-sandbox", &lines).scenario.figure_edits.clone();
+
+    let (played, ..) = result_of(&run(&link.to_string()), 0);
+    let (again, ..) = result_of(&played, 0);
+    assert_eq!(inputs(&again), [&QUEUED[..], &["do=c1:release"]].concat());
+}
+
+#[test]
+fn a_try_that_repeats_the_inputs_of_its_link_ends_as_written() {
+    let crash = "0try\n1\n2kind\tbreak\n2ends\t6s\n2result\tBlocked.\n2step\n3\n4do\tcl:place-order\n3\n4wait\tp2:yes:c\n4crash\tc";
+    let (played, _, sentence, _) = result_of(&described("1/2pc-sandbox?do=cl@1ms:place-order&crash=c@325ms", crash), 0);
+    assert_eq!((inputs(&played), sentence.as_str()), (vec!["do=cl:place-order".into(), "crash=c".into()], "Blocked."));
+
+    let queue = "0try\n1\n2kind\twork\n2ends\t2s\n2result\tQueued.\n2step\n3\n4do\tc2:acquire";
+    assert_eq!(result_of(&described(QUEUE, queue), 0).2, "Queued.");
+
+    let order = "0try\n1\n2kind\twork\n2ends\t2s\n2step\n3\n4wait\t2s\n4do\tcl:place-order";
+    let (played, ..) = result_of(&described("1/2pc-sandbox?do=cl@1ms:place-order", order), 0);
+    assert_eq!(inputs(&played), ["do=cl:place-order"; 2], "a second request is no repetition");
+}
+
+#[test]
+fn a_try_that_its_run_does_not_bear_out_has_no_tick() {
+    let harmless = "1\n2kind\tbreak\n2ends\t1s\n2result\tTwo holders.".to_owned();
+    for lines in [releasing("c2"), harmless] {
+        let (.., sentence, grade) = result_of(&described("1/zookeeper-lock-sandbox", &format!("0try\n{lines}")), 0);
+        assert_eq!((sentence.as_str(), grade), (NOT_AS_RECORDED, Grade::Unconfirmed), "{lines}");
+    }
+}
+
+#[test]
+fn a_recording_has_only_what_was_played_after_the_inputs_of_its_link() {
+    let start = run(QUEUE);
+    let played = run(&format!("{QUEUE}&do=c1@6s:release&until=9s"));
+    let recording = Recording::of(&played, &start.scenario, Instant::START + Span::seconds(8));
+    let figure = changed(start, [Change::AddTry(recording)]);
+
+    assert_eq!(figure.tries()[0].steps.len(), 1);
+    assert_eq!(result_of(&figure, 0).0.scenario.faults, played.scenario.faults);
+    assert_eq!(Guide::start(&changed(figure, [Change::ClearInputs]), 0).unwrap().scenario.faults.len(), 2);
+}
+
+#[test]
+fn a_fix_is_judged_when_the_wait_that_it_ends_is_over() {
+    let start = run("1/2pc-sandbox");
+    let played = run("1/2pc-sandbox?do=cl@1ms:place-order&crash=c@50ms&until=10s");
+    // Its author stops at once, before the databases have even voted.
+    let recording = Recording::of(&played, &start.scenario, Instant::START + Span::micros(60_000));
+    let fix = Change::AddFix { setting: ("mistake", Value::Choice("prepared-timeout-abort")), shows_bug: false };
+    let figure = changed(start, [Change::AddTry(recording), fix]);
+
+    for (index, expected, locks) in [(0, Grade::Bad, 2), (1, Grade::Good, 0)] {
+        let (run, end, _, grade) = result_of(&figure, index);
+        let mut player = faultline_testkit::Player::open(KNOWN, &Link::of(run.scenario.clone()).to_string());
+        player.now = end;
+        let locked = player.contents().iter().filter(|line| line.contains("locked by = order")).count();
+        assert_eq!((grade, locked), (expected, locks), "{player}");
+    }
+}
+
+#[test]
+fn a_step_has_the_label_of_the_button_that_does_the_same() {
+    let controls = "0controls\n1\n2use\tpause:holder\n2name\tLong GC\n1\n2use\tcrash:m\n2name\tPull the plug\n1\n2use\tisolate:c2\n2name\tUnplug";
+    for (step, label) in [
+        ("4pause\tc1", "Long GC"),
+        ("4crash\tm", "Pull the plug"),
+        ("4partition\n5\tc2", "Unplug"),
+        ("4crash\tc2", "Crash Client 2"),
+    ] {
+        let figure =
+            described("1/redis-lock-sandbox", &format!("{controls}\n0try\n1\n2name\tIt\n2ends\t1s\n2step\n3\n{step}"));
+        let played = Played::up_to(Guide::start(&figure, 0).unwrap(), figure.warmed_up(), 0).unwrap();
+        assert_eq!(played.stops[0].choice.as_ref().unwrap().name.en, label);
+    }
 }
 
 proptest! {

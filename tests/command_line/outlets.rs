@@ -16,6 +16,7 @@ use faultline_protocol::card::literal;
 use faultline_scenario::link::{Link, Picture};
 use faultline_sim::trace::NodeId;
 use faultline_state::address::{self, CATALOGUE};
+use faultline_state::live::{Playback, Tools};
 use faultline_state::{Browser, State, Theme, resolved};
 use faultline_text::Language;
 
@@ -117,8 +118,13 @@ fn edited(link: &str, edits: &[Annotation]) -> String {
 
 /// From TOML, with a zone, a try and a second run.
 fn composed_pair() -> String {
-    let text = "run = '1/redis-lock-sandbox'\ntitle = 'Fence it'\nbeside = 'fencing=on'\ncontrols = ['reset']\n\
-        zone = [{ name = 'Workers', nodes = ['c1', 'c2'] }]\n[[try]]\nkind = 'work'\nends = '1s'\nstep = [{ do = 'c1:acquire' }]";
+    composed(
+        "run = '1/redis-lock-sandbox'\ntitle = 'Fence it'\nbeside = 'fencing=on'\ncontrols = ['reset']\n\
+        zone = [{ name = 'Workers', nodes = ['c1', 'c2'] }]\n[[try]]\nkind = 'work'\nends = '1s'\nstep = [{ do = 'c1:acquire' }]",
+    )
+}
+
+fn composed(text: &str) -> String {
     let path = format!("{}/outlets-{:?}.md", env!("CARGO_TARGET_TMPDIR"), std::thread::current().id());
     std::fs::write(&path, format!("```toml faultline\n{text}\n```\n")).unwrap();
     command_line(&["link", &path]).trim().to_owned()
@@ -247,6 +253,44 @@ fn every_kind_of_link_shows_the_same_figure_in_every_outlet() {
     }
     assert_card(PAUSE);
     assert_sql();
+}
+
+#[test]
+fn a_composed_figure_opens_with_the_same_controls_tries_and_inputs_in_every_outlet() {
+    let queue = composed(
+        "run = '1/zookeeper-lock-sandbox?do=c1@100ms:acquire&do=c2@3s:acquire'\ncontrols = ['reset']\n[[try]]\nname = 'Hand over'\n\
+         set = 'watch=first'\nbeside = 'watch=predecessor'\nends = '2s'\nresult = 'Next, please.'\n\
+         step = [{ say = 'Let go.', do = 'c1:release' }]",
+    );
+    let scenario = composed(
+        "run = '1/2pc-all-yes'\ncontrols = []\n[[try]]\nname = 'Stop it'\nends = '1s'\nstep = [{ wait = '1ms', crash = 'c' }]",
+    );
+    let ring = "1/load-balancer-ring-sandbox?figure.controls=virtual-nodes,join";
+    for (link, tools, tries, inputs, is_pair) in [
+        (queue.as_str(), 0, &["Hand over"][..], 2, true),
+        (&scenario, 0, &["Stop it"], 0, false),
+        (ring, 2, &[], 0, false),
+    ] {
+        let talk = Talk { scenes: vec![Scene::of(&read(link))], ..Talk::default() }.to_string();
+        let embed = page(&format!("{link}&embed=1"));
+        for state in [&page(link), &page(&talk), &embed] {
+            let playback = Playback::with(Tools::Listed, &state.player);
+            let names: Vec<&str> = state.tries().iter().map(|it| &*it.name.en).collect();
+            let scenario = &state.player.run.scenario;
+            assert!(state.is_composed() && scenario.values == embed.player.run.scenario.values, "{link}");
+            assert_eq!((playback.toolbar().tools.len(), &names[..], scenario.faults.len()), (tools, tries, inputs));
+            assert_eq!([playback.current_try().is_some(), playback.beside().is_some()], [!tries.is_empty(), is_pair]);
+            assert_eq!(state.player.cursor, state.player.plays_from(), "{link}");
+        }
+    }
+
+    let file = |link: &str, form: Form| unbroken(&visible(&command_line(&["export", link, "--as", form.word()])));
+    let animation = file(&queue, Form::Animation);
+    assert!(["Letgo.", "Next,please."].iter().all(|words| animation.contains(words)), "{animation}");
+    assert_eq!(file(&queue, Form::Picture).matches("Client3").count(), 2, "both runs");
+
+    let unlisted = page("1/load-balancer-ring-sandbox");
+    assert!(!file(ring, Form::Animation).contains(&unbroken(&unlisted.tries()[0].steps[0].instruction.en)));
 }
 
 #[test]

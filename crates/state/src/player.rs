@@ -122,6 +122,8 @@ pub struct PlayerState {
     /// Whether dragging injects faults on a touch screen.
     pub breaking: bool,
     pub history: History,
+    /// While a try is recorded: the figure's own run, which the recording has started from.
+    pub recording: Option<Shared<Scenario>>,
     /// Earlier runs with their pictures, the latest first, at most [`EARLIER_MAX`].
     pub earlier: Vec<(Shared<ShownRun>, Rc<Thumbnail>)>,
     /// The warning for an old link that no longer reproduces its run.
@@ -178,6 +180,7 @@ impl PlayerState {
             range: link::Range::default(),
             breaking: false,
             history: History::default(),
+            recording: None,
             earlier: Vec::new(),
             warning: None,
             took_micros: None,

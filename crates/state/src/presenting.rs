@@ -15,6 +15,8 @@ pub enum Command {
     Talk(Before),
     Onward,
     Back,
+    /// Goes to the timeline's sentence at this event.
+    ReturnTo(EventIndex),
     Leave,
     /// Replaces the talk being assembled.
     Collect(Rc<Talk>),
@@ -75,6 +77,10 @@ pub fn act(state: &mut State, command: &Command) {
         (Command::Collect(talk), _) => state.talk = talk.clone(),
         (Command::Onward, Some(stage)) => advance(state, stage),
         (Command::Back, Some(stage)) => back(state, stage),
+        (Command::ReturnTo(event), Some(stage)) => {
+            state.player.seek(*event);
+            state.stage = Some(Presented { asks: false, ..stage });
+        }
         (Command::Leave, Some(stage)) => leave(state, &stage),
         (_, None) => {}
     }

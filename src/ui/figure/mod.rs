@@ -7,7 +7,10 @@ mod field;
 mod forms;
 mod lists;
 pub mod notice;
+mod session;
 mod switches;
+
+pub use session::reopen;
 
 use crate::ui::context::{AppContext, AppProps};
 use crate::ui::sharing::dialog::Modal;
@@ -81,7 +84,8 @@ pub fn Editor(AppProps { app }: &AppProps) -> Html {
     let player = &app.state.player;
     let editing = use_editing(app);
     let selected = use_state_eq(|| None::<Selected>);
-    let recorder = use_state_eq(|| None);
+    let is_recording = player.recording.is_some();
+    session::use_session(app);
     let settings = use_state_eq(|| Settings { from_here: false, ..Settings::new(&app.state) });
     let outputs = use_outputs(app, (*settings).clone(), {
         let editing = editing.clone();
@@ -118,11 +122,11 @@ pub fn Editor(AppProps { app }: &AppProps) -> Html {
     };
 
     html! {
-        <Modal app={app.clone()} title={words::EDIT_FIGURE} focus="close-sharing" {on_press} plays={is_live} stays={recorder.is_some()}>
+        <Modal app={app.clone()} title={words::EDIT_FIGURE} focus="close-sharing" {on_press} plays={is_live} stays={is_recording}>
             <div class="figure-editor" onkeydown={switches::on_key(&editing)}>
                 { style_sheet("figure") }
-                <div class="figure-canvas" onkeydown={composer::on_key(&recorder)}>
-                    if is_live { { composer::preview(&editing, &recorder) } }
+                <div class="figure-canvas" onkeydown={composer::on_key(is_recording)}>
+                    if is_live { { composer::preview(&editing) } }
                     <div class="options">{ options::image_frame(app, &settings, request.as_ref()) }</div>
                     if !is_live { <p class="small muted">{ app.text(&if has_rows { HINT } else { NAMES_HINT }) }</p> }
                     if let Some(((layout, picture), draft)) = laid_out {
@@ -137,7 +141,7 @@ pub fn Editor(AppProps { app }: &AppProps) -> Html {
                 </div>
                 <div class="figure-panel">
                     { forms::captions(&editing, &resolved::of(&app.state), &drawn.caption) }
-                    if is_live { { composer::panel(&editing, &recorder) } }
+                    if is_live { { composer::panel(&editing) } }
                     if !has_rows { { forms::names(&editing) } }
                     { switches::title(&editing) }
                     { switches::history(&editing) }

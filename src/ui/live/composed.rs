@@ -1,8 +1,9 @@
-//! A composed figure: its picture, what its author has listed, and one link to the whole run.
+//! A composed figure: its picture and what its author has listed. An embed adds one link to the whole run.
 
 use super::transport::Transport;
 use super::{Message, Parts, commentary, guide, is_editable, toolbar};
 use crate::ui::embedding::full_page_link;
+use crate::ui::player::picture_switch::picture_switch;
 use faultline_figure::ShownRun;
 use faultline_figure::composition::ControlKind;
 use faultline_figure::live::{Outcome, Status};
@@ -23,17 +24,22 @@ pub(super) fn view(parts: &Parts, [own, second]: [Html; 2], transport: &Transpor
     let beside = parts.playback.beside();
     let current_try = parts.playback.current_try();
 
+    // A page has its own heading, and a slide its own title.
+    let title = written(run.edited_title()).filter(|_| parts.is_alone);
+    let caption = written(run.edited_caption()).filter(|_| parts.is_alone || app.state.stage.is_some());
+    let is_at_limit = matches!(parts.playback.status(), Status::AtLimit);
+
     let order = beside.map(|beside| if beside.is_first { "is-pair second-first" } else { "is-pair" });
     html! {
         <>
             <header>
-                if let Some(title) = written(run.edited_title()) {
+                if let Some(title) = title {
                     <h1>{ title }</h1>
                 } else if app.state.frame.embedded {
                     <h1 class="unseen">{ app.text(&app.state.player.title()) }</h1>
                 }
                 if !parts.tries().is_empty() { { guide::tabs(parts) } }
-                if let Some(caption) = written(run.edited_caption()) { <p>{ caption }</p> }
+                if let Some(caption) = caption { <p>{ caption }</p> }
             </header>
             <div class={classes!("live-sides", order)}>
                 <div>
@@ -49,14 +55,19 @@ pub(super) fn view(parts: &Parts, [own, second]: [Html; 2], transport: &Transpor
                 { guide::view(parts, index) }
             } else {
                 if composition.has(&ControlKind::Narration) { { commentary::narration(parts) } }
-                if has_tools(parts) { { tools(parts) } }
+                if is_at_limit { { restart(parts) } } else if has_tools(parts) { { tools(parts) } }
             }
             if composition.has(&ControlKind::Scrubber) { { transport.plain(parts) } }
             <footer>
                 <div role="status">
                     if current_try.is_none() && beside.is_none() { { verdict(parts, parts.playback.status()) } }
                 </div>
-                { full_page_link(app) }
+                if parts.is_alone {
+                    { full_page_link(app) }
+                // A sandbox has the switch in its header.
+                } else if app.state.stage.is_none() && !app.state.player.is_sandbox() {
+                    { picture_switch(app) }
+                }
             </footer>
         </>
     }
@@ -78,6 +89,16 @@ fn tools(parts: &Parts) -> Html {
         <div class="live-tools" role="group" aria-label={parts.app.text(&words::OPERATIONS)}>
             { toolbar::own(parts) }
             { reset }
+        </div>
+    }
+}
+
+/// At its limit a run takes no more input, whichever controls its author has listed.
+fn restart(parts: &Parts) -> Html {
+    let onclick = parts.on_click(Some(Message::Dispatch(Action::Live(Command::StartOver))));
+    html! {
+        <div class="live-tools">
+            <button class="button suggested" id="start-over" {onclick}>{ parts.app.text(&words::START_OVER) }</button>
         </div>
     }
 }

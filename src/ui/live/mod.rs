@@ -35,7 +35,7 @@ use faultline_picture::live::Key;
 use faultline_scenario::link::Picture;
 use faultline_sim::trace::NodeId;
 use faultline_state::Action;
-use faultline_state::live::{Command, Playback, Tools, words};
+use faultline_state::live::{Command, LeftTry, Playback, Tools, words};
 use gesture::{Gesture, Press};
 use gloo::render::{AnimationFrame, request_animation_frame};
 use menu::Menu;
@@ -51,7 +51,7 @@ const FRAME_MS_MAX: f64 = 100.0;
 
 thread_local! {
     /// The try that was in progress when another picture took Live's place.
-    static LEFT_TRY: Cell<Option<Guide>> = const { Cell::new(None) };
+    static LEFT_TRY: Cell<Option<LeftTry>> = const { Cell::new(None) };
 }
 
 /// Where Live is shown, which decides what it has besides its picture.
@@ -61,7 +61,7 @@ pub enum Look {
     Page,
     /// The same in the editor, while a try is recorded.
     Recording,
-    /// An embed with only what its author has listed.
+    /// With only what its author has listed.
     Composed,
     /// The same in the editor. A node that is moved gives the IDs in each lane.
     Preview(Callback<Vec<Vec<String>>>),
@@ -71,12 +71,15 @@ impl Look {
     fn is_composed(&self) -> bool {
         matches!(self, Look::Composed | Look::Preview(_))
     }
+
+    fn is_in_editor(&self) -> bool {
+        matches!(self, Look::Recording | Look::Preview(_))
+    }
 }
 
 #[derive(PartialEq, Properties)]
 pub struct LiveProps {
     pub app: AppContext,
-    #[prop_or(Look::Page)]
     pub look: Look,
 }
 
@@ -88,10 +91,11 @@ impl LiveProps {
     }
 }
 
-/// Live on a page or in an embed. Only one can have the playhead, so it is empty while the editor shows its own.
+/// Live on a page, on a slide or in an embed. Only one can have the playhead, so it is empty while the editor shows its own.
 pub fn stage(app: &AppContext) -> Html {
-    let look = if app.state.is_composed_embed() { Look::Composed } else { Look::Page };
-    let key = u8::from(look.is_composed());
+    let look = if app.state.is_composed() { Look::Composed } else { Look::Page };
+    let slide = app.state.stage.as_ref().and_then(|stage| stage.scene).unwrap_or(0);
+    let key = 2 * slide + usize::from(look.is_composed());
     html! {
         <div class="live-stage">
             if app.dialog != Some(Dialog::FigureEditor) { <Live {key} app={app.clone()} {look} /> }
@@ -163,6 +167,8 @@ pub enum Message {
 struct Parts<'a> {
     app: &'a AppContext,
     is_composed: bool,
+    /// Whether it is an embed or its preview, which have no page around them.
+    is_alone: bool,
     link: &'a Scope<Live>,
     playback: &'a Playback,
     mode: &'a Mode,
@@ -173,11 +179,8 @@ struct Parts<'a> {
 impl Parts<'_> {
     fn tries(&self) -> &[Try] {
         let state = &self.app.state;
-        if self.is_composed && !state.frame.embedded {
-            state.player.run.composition().listed_tries()
-        } else {
-            state.tries()
-        }
+        // The preview is composed even before the first change.
+        if self.is_composed && !state.player.run.is_composed() { &[] } else { state.tries() }
     }
 
     fn on_click(&self, message: Option<Message>) -> Callback<MouseEvent> {
@@ -201,21 +204,20 @@ impl Component for Live {
         let dispatcher = &context.props().app.dispatcher;
         if matches!(look, Look::Preview(_)) && Guide::opening(&state.player.run).is_some() {
             // The preview opens as the embed does.
-            match Guide::opening(&state.player.run).filter(|guide| guide.leads(&state.player.run)) {
-                Some(guide) => playback.return_to(guide),
-                None => dispatcher.emit(playback.start_try(0)),
+            if let Some(action) = playback.open_first_try() {
+                dispatcher.emit(action);
             }
-        } else if matches!(look, Look::Preview(_) | Look::Recording) {
+        } else if look.is_in_editor() {
             playback.leave_try();
             // What a sandbox has played by itself is no part of the author's figure.
             if state.player.history.is_demonstration() {
                 dispatcher.emit(Action::Live(Command::StartBlank));
             }
-        } else if let Some(guide) = LEFT_TRY.take()
-            && state.picture == Some(Picture::Live)
+        } else if let Some(left) = LEFT_TRY.take()
+            && (state.picture == Some(Picture::Live) || look.is_composed())
         {
-            playback.return_to(guide);
-        } else if *look == Look::Page {
+            playback.return_to(left);
+        } else {
             bookmark::reopen(&context.props().app, &mut playback);
         }
 
@@ -243,7 +245,7 @@ impl Component for Live {
     }
 
     fn destroy(&mut self, _: &Context<Live>) {
-        LEFT_TRY.set(self.playback.guide());
+        LEFT_TRY.set(self.playback.left_try());
     }
 
     fn changed(&mut self, context: &Context<Live>, before: &LiveProps) -> bool {
@@ -251,6 +253,9 @@ impl Component for Live {
         if player.run != before.app.state.player.run {
             self.mode = Mode::Watching;
             self.press = None;
+        }
+        if player.author != before.app.state.player.author {
+            self.typed_key = None;
         }
         self.playback.follow(player);
         self.playback.move_beside();
@@ -315,6 +320,7 @@ impl Component for Live {
         let parts = Parts {
             app,
             is_composed,
+            is_alone: app.state.frame.embedded || context.props().look.is_in_editor(),
             link,
             playback: &self.playback,
             mode: &self.mode,
@@ -388,7 +394,7 @@ impl Component for Live {
         }
         self.follow(context);
         self.draw(context);
-        if context.props().look == Look::Page {
+        if !context.props().look.is_in_editor() {
             bookmark::keep(&context.props().app, &self.playback);
         }
         if let Some((node, by)) = self.press.as_ref().and_then(Press::dragged) {
@@ -408,7 +414,7 @@ impl Live {
     fn is_running(&self, context: &Context<Live>) -> bool {
         let LiveProps { app, look } = context.props();
         let player = &app.state.player;
-        let is_covered = app.state.shares && *look == Look::Page;
+        let is_covered = app.state.shares && !look.is_in_editor();
         let is_visible =
             self.visibility != Visibility::Hidden && !(self.is_cut_off() && self.playback.current_try().is_some());
         let is_watched = is_visible && self.press.is_none() && matches!(self.mode, Mode::Watching) && !is_covered;

@@ -35,7 +35,7 @@ impl Transport {
     fn playing(&self, parts: &Parts) -> Html {
         let (name, sign) = match parts.playback.toggle(&parts.app.state.player) {
             Action::Pause => (words::PAUSE, icon::PAUSE),
-            Action::Play => (words::AGAIN, icon::PLAY),
+            Action::Play | Action::Live(Command::StartOver) => (words::AGAIN, icon::PLAY),
             _ => (words::PLAY, icon::PLAY),
         };
         let oninput = parts.link.callback(|event: InputEvent| {

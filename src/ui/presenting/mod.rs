@@ -2,13 +2,14 @@
 //! page's run, and hides everything else.
 
 mod fullscreen;
+mod place;
 mod slide;
 
 use super::context::{AppContext, AppProps, Dispatcher};
 use super::embedding::seek_animation::SeekAnimation;
 use super::environment::{self, window};
 use super::icon::{self, icon};
-use super::live::Live;
+use super::live;
 use super::views::ViewContext;
 use super::views::companion::Companion;
 use super::views::flow::Flow;
@@ -52,6 +53,7 @@ pub fn Presenting(AppProps { app }: &AppProps) -> Html {
     let latest = use_mut_ref(|| slide.clone());
     latest.replace(slide.clone());
     let remote = Remote { dispatcher: app.dispatcher.clone(), slide: latest };
+    place::use_place(app, &slide);
     {
         let app = app.clone();
         use_effect(move || seek_animation.borrow_mut().follow(&app.state.player, &app.playhead));
@@ -108,9 +110,7 @@ pub fn Presenting(AppProps { app }: &AppProps) -> Html {
     let sentence = last.borrow().clone();
     let picture = match state.diagram() {
         Picture::Timeline => html! { <><Flow {ctx} /><Companion app={app.clone()} /></> },
-        Picture::Live => {
-            html! { <div class="screen"><div class="live-stage"><Live key={presented.scene.unwrap_or(0)} app={app.clone()} /></div></div> }
-        }
+        Picture::Live => html! { <div class="screen">{ live::stage(app) }</div> },
         _ => slide.view(app).unwrap_or_default(),
     };
     html! {

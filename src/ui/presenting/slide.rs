@@ -17,6 +17,8 @@ pub(super) struct Shown {
     first: usize,
     revealed: usize,
     last: usize,
+    /// False until its room has been measured.
+    is_ready: bool,
     setter: Callback<usize>,
 }
 
@@ -51,20 +53,31 @@ pub(super) fn use_slide(app: &AppContext, presented: Option<&Presented>, room: O
         position.borrow_mut().1 = revealed;
         update.force_update();
     });
-    Shown { slide, first, revealed, last, setter }
+    Shown { slide, first, revealed, last, is_ready: room.is_some(), setter }
 }
 
 impl Shown {
     /// Reveals or hides a step. Beyond either end of the slide, the command is the talk's.
     pub fn act(&self, command: Command) -> Action {
-        let revealed = match command {
-            Command::Onward if !self.is_finished() => self.revealed + 1,
-            Command::Back if self.revealed > self.first => self.revealed - 1,
-            _ => return Action::Present(command),
-        };
+        match command {
+            Command::Onward if !self.is_finished() => self.reveal(self.revealed + 1),
+            Command::Back if self.revealed > self.first => self.reveal(self.revealed - 1),
+            _ => Action::Present(command),
+        }
+    }
 
+    pub fn reveal(&self, steps: usize) -> Action {
+        let revealed = steps.clamp(self.first, self.last);
         self.setter.emit(revealed);
         Action::Go(self.layout().and_then(|layout| layout.steps[..revealed].last()).map_or(0, |step| step.event))
+    }
+
+    pub fn revealed(&self) -> usize {
+        self.revealed
+    }
+
+    pub fn is_ready(&self) -> bool {
+        self.is_ready
     }
 
     pub fn is_finished(&self) -> bool {

@@ -56,9 +56,19 @@ pub fn Modal(ModalProps { app, title, focus, on_press, plays, stays, children }:
             }
         }
     });
+    // A page cannot stop a second Escape from closing it.
+    let onclose = {
+        let dialog = dialog.clone();
+        let dispatcher = app.dispatcher.clone();
+        let stays = *stays;
+        move |_: Event| match dialog.cast::<HtmlDialogElement>().filter(|_| stays) {
+            Some(dialog) => drop(dialog.show_modal()),
+            None => dispatcher.emit(Action::Share(false)),
+        }
+    };
     let name = app.text(&words::CLOSE);
     html! {
-        <dialog ref={dialog} class="sharing" aria-labelledby="sharing-title" onclose={app.dispatcher.on(|_: Event| Action::Share(false))}
+        <dialog ref={dialog} class="sharing" aria-labelledby="sharing-title" {onclose}
             onpointerdown={on_press.reform(|_| true)} onpointerup={on_press.reform(|_| false)} onpointercancel={on_press.reform(|_| false)}>
             { style_sheet("sharing") }
             <div class="dialog-head">

@@ -8,9 +8,7 @@ use crate::ui::views::Breakpoint;
 use faultline_export::carrier;
 use faultline_export::{ImageFrame, SMALL_PX, WIDTH_PX};
 use faultline_figure::ShownRun;
-use faultline_figure::live::Guide;
 use faultline_figure::subject::suited_to;
-use faultline_scenario::Scenario;
 use faultline_scenario::link::{self, Link, Picture, Range};
 use faultline_sim::time::Instant;
 use faultline_state::{Frame, Section, State, Theme, address};
@@ -155,7 +153,7 @@ impl Settings {
         }
         if !self.format.is_linked() {
             link = drawn.clone();
-        } else if let Some(first) = first_try(state).filter(|_| link.at.is_none() && link.play.is_none()) {
+        } else if let Some(first) = address::first_try(state).filter(|_| link.at.is_none() && link.play.is_none()) {
             link = Link { scenario: first, digest: None, ..link };
         } else if let Some(lesson) =
             address::of_demonstration(state).filter(|_| link.at.is_none() && link.play.is_none())
@@ -269,12 +267,6 @@ impl ExportRequest {
     pub fn title_in(&self, language: Language) -> &str {
         self.title.in_language(self.link.language.unwrap_or(language))
     }
-}
-
-/// A composed figure with tries is passed on as it opens, whichever of them its author has played last.
-fn first_try(state: &State) -> Option<Scenario> {
-    let first = Guide::opening(&state.player.run).filter(|_| state.chosen_picture() == Picture::Live)?;
-    Some(first.scenario)
 }
 
 fn name(state: &State) -> String {

@@ -68,9 +68,10 @@ pub fn use_talk(app: &AppContext) -> Html {
             Callback::from(move |_: MouseEvent| {
                 // A scene begins with its question.
                 let mut link = address::to_share(&app.state, false);
-                // What a sandbox has played by itself is no part of the slide.
-                if let Some(opened) = address::of_demonstration(&app.state) {
-                    link = Link { scenario: opened.scenario, digest: None, ..link };
+                // What a try has played is no part of the slide.
+                let opened = || Some(address::of_demonstration(&app.state)?.scenario);
+                if let Some(scenario) = address::first_try(&app.state).or_else(opened) {
+                    link = Link { scenario, digest: None, ..link };
                 }
                 change(&app, |scenes| scenes.push(Scene::of(&link)));
             })

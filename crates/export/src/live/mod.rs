@@ -6,7 +6,7 @@ mod tests;
 use super::too_long;
 use crate::{Export, WIDTH_PX};
 use faultline_figure::ShownRun;
-use faultline_figure::live::{Pace, Played, Twin, horizon, violations};
+use faultline_figure::live::{Guide, Pace, Played, Twin, horizon, violations};
 use faultline_picture::live::figure::{Animation, FRAME_MS, Figure, Sheet};
 use faultline_sim::sorted::sort_by;
 use faultline_sim::time::Instant;
@@ -27,6 +27,14 @@ const OPENING_FRAMES: usize = 20;
 /// In a GIF, a time without events takes at most this long. A message's flight is shorter.
 const IDLE_MS_MAX: f64 = 1_200.0;
 const MEGABYTES_MAX: usize = 2;
+
+/// The run of the first try, if the link opens in that with other settings than its own.
+fn opening(export: &Export) -> Option<ShownRun> {
+    let run = &*export.run;
+    let first = Guide::opening(run).filter(|_| export.link.at.is_none() && export.link.play.is_none())?;
+    let is_elsewhere = !first.leads(run) && first.is_at_start_of(run) && Played::of(run, true).is_none();
+    is_elsewhere.then(|| ShownRun::of(first.scenario))
+}
 
 /// Positions are those of its pace.
 pub(super) struct Live<'a> {
@@ -50,7 +58,8 @@ impl<'a> Live<'a> {
     }
 
     fn with(export: &'a Export<'a>, is_moving: bool) -> Live<'a> {
-        let run = &*export.run;
+        let opening = opening(export);
+        let run = opening.as_ref().unwrap_or(&export.run);
         let can_continue = run.scenario.values.is_sandbox() && run.ending == Ending::Horizon;
         let paused_at = export.link.at.map(|at| at.instant);
         let latest = paused_at.max(export.link.play.and_then(|range| range.to)).unwrap_or(Instant::START);
@@ -59,10 +68,12 @@ impl<'a> Live<'a> {
 
         let played = Played::of(run, is_moving && export.link.play.is_none());
         let shown = played.as_ref().map(|played| &played.run).or(continued.as_ref()).unwrap_or(run);
-        let twin = Twin::of(shown, played.as_ref().map(|played| &played.guide));
+        // A still of the opening has the first try's second run too.
+        let first = Guide::opening(shown).filter(|first| first.leads(shown));
+        let twin = Twin::of(shown, played.as_ref().map(|played| &played.guide).or(first.as_ref()));
         let own = Pace::of(shown);
         let pace = twin.as_ref().map_or(own.clone(), |twin| own.beside(&Pace::of(&twin.run)));
-        Live { export, continued, played, twin, pace, title: export.title() }
+        Live { export, continued: continued.or(opening), played, twin, pace, title: export.title() }
     }
 
     pub fn still(&self, width: f64) -> String {

@@ -1,6 +1,6 @@
 //! What the editor's actions do to a description.
 
-use super::{Composition, ControlKind, Description, Entry, Recording, Settings};
+use super::{Composition, ControlKind, Description, Entry, Recording, Settings, blank, inputs};
 use crate::ShownRun;
 use faultline_protocol::{Value, Values};
 use faultline_text::Text;
@@ -34,6 +34,8 @@ pub enum Change {
     /// Writes one of a try's texts.
     Word(usize, Sentence, Text),
     RemoveLastTry,
+    /// Makes the tries start without the inputs of the link.
+    ClearInputs,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -53,7 +55,7 @@ pub(crate) fn apply(description: &mut Description, change: &Change, run: &ShownR
     match change {
         Change::Begin if description.is_empty() => description.put(listing(composition)),
         Change::Begin => {}
-        Change::Put(keys) => keys.entries.iter().for_each(|entry| description.put(entry.clone())),
+        Change::Put(keys) => put(description, keys, run),
         Change::RemoveLine(line) => remove_line(description, *line),
         Change::Hide(id, is_hidden) => include(list(description, "hide"), id, *is_hidden),
         Change::Grid(lanes) if lanes.is_empty() => description.remove("grid"),
@@ -83,6 +85,9 @@ pub(crate) fn apply(description: &mut Description, change: &Change, run: &ShownR
         Change::Beside(Some(setting)) => description.put(query("beside", &[*setting])),
         Change::Beside(None) => description.remove("beside"),
         Change::AddTry(recording) => {
+            if !composition.has_own_tries() {
+                description.put(recording.inputs.clone());
+            }
             list(description, "try").push(recording.entry.clone());
             values = &recording.values_before;
         }
@@ -93,11 +98,32 @@ pub(crate) fn apply(description: &mut Description, change: &Change, run: &ShownR
             }
         }
         Change::RemoveLastTry => drop(list(description, "try").pop()),
+        Change::ClearInputs => description.remove(inputs::KEY),
     }
 
-    // An empty list of controls says something. The others would only hide what the rules derive.
-    description.entries.retain(|entry| entry.key == "controls" || entry.word.is_some() || !entry.is_empty());
+    // An empty list of controls or inputs says something. The others would only hide what the rules derive.
+    let may_be_empty = |entry: &Entry| ["controls", inputs::KEY].contains(&entry.key.as_str());
+    description.entries.retain(|entry| may_be_empty(entry) || entry.word.is_some() || !entry.is_empty());
+    let is_usual = |copy: &Entry| *copy == inputs::entry(&blank(&run.scenario));
+    if description.get("try").is_none() || description.get(inputs::KEY).is_some_and(is_usual) {
+        description.remove(inputs::KEY);
+    }
     pin_settings(description, run, values);
+}
+
+/// A figure's first tries start from the inputs of its run, unless the keys have others.
+fn put(description: &mut Description, keys: &Description, run: &ShownRun) {
+    for entry in &keys.entries {
+        description.put(entry.clone());
+    }
+    if keys.get("try").is_none() || keys.get(inputs::KEY).is_some() || run.composition().has_own_tries() {
+        return;
+    }
+
+    let Ok(composition) = run.unedited().composition().described(description, &run.scenario) else { return };
+    if !composition.tries.iter().any(|script| inputs::is_repeated_by(&run.scenario, script)) {
+        description.put(inputs::entry(&run.scenario));
+    }
 }
 
 /// A try starts from whatever the reader has left, so it names every setting that a control or another try can change.

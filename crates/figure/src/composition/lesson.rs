@@ -2,7 +2,7 @@
 
 use super::change::{Change, query, text};
 use super::record::{deed, time_of};
-use super::{Entry, blank};
+use super::{Entry, blank, inputs};
 use crate::ShownRun;
 use crate::edits::{FigureEdit, Runs, encoding, stored_after};
 use crate::live::{Guide, Played, violations};
@@ -42,7 +42,7 @@ pub fn lesson(run: &ShownRun, fix: Option<(&'static str, Value)>) -> Option<Figu
     let fixed = fix.and_then(|setting| fixed(run, &broken, setting));
     let mut tries: Vec<Entry> = [work, broken].into_iter().chain(fixed).map(|it| Entry::of_entries("", it)).collect();
 
-    let drafted = run.with_figure_edits(encoding::encode(stored_after(&[edit(&tries)], Runs::alone(run))).ok()?);
+    let drafted = run.with_figure_edits(encoding::encode(stored_after(&[edit(run, &tries)], Runs::alone(run))).ok()?);
     let ends_as_written = |index| {
         let played = Guide::start(&drafted, index).and_then(|guide| Played::through(guide, drafted.warmed_up()));
         played.is_some_and(|played| {
@@ -58,27 +58,29 @@ pub fn lesson(run: &ShownRun, fix: Option<(&'static str, Value)>) -> Option<Figu
     if !ends_as_written(0) {
         tries.remove(0);
     }
-    Some(edit(&tries))
+    Some(edit(run, &tries))
 }
 
-fn edit(tries: &[Entry]) -> FigureEdit {
-    let keys = vec![Entry::of_entries("controls", Vec::new()), Entry::of_entries("try", tries.to_vec())];
+/// The run's inputs have become the steps of the tries.
+fn edit(run: &ShownRun, tries: &[Entry]) -> FigureEdit {
+    let mut keys = vec![Entry::of_entries("controls", Vec::new()), Entry::of_entries("try", tries.to_vec())];
+    keys.push(inputs::entry(&blank(&run.scenario)));
     FigureEdit::Compose(Change::Put(Entry::of_entries("", keys)))
 }
 
 /// The keys `step` and `ends`. A step stops just before its fault, and says what has happened last.
 fn steps(run: &ShownRun, given: &[Fault], end: Instant) -> [Entry; 2] {
-    let mut inputs = Vec::new();
+    let mut timed = Vec::new();
     for fault in run.scenario.faults.iter().filter(|fault| !given.contains(fault)) {
         let at = time_of(run, fault).filter(|at| *at <= end);
-        inputs.extend(at.map(|at| (Instant::from_micros(at.as_micros().saturating_sub(1)), fault)));
+        timed.extend(at.map(|at| (Instant::from_micros(at.as_micros().saturating_sub(1)), fault)));
     }
-    sort_by_key(&mut inputs, |(at, _)| *at);
+    sort_by_key(&mut timed, |(at, _)| *at);
 
     let words = Words::new(run.scenario.protocol, &run.topology);
     let mut since = run.warmed_up();
     let mut steps = Vec::new();
-    for (at, fault) in inputs {
+    for (at, fault) in timed {
         let sender = run.trace.messages.iter().find(|message| Some(message.name) == fault.message());
         let latest = sender.map_or(run.trace.event_at(at), |message| run.trace.event_of(message.sent));
         let has_begun = run.trace.event(latest).at > Instant::START || sender.is_some();

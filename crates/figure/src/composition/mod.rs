@@ -7,12 +7,14 @@ pub mod change;
 mod description;
 mod hiding;
 mod ids;
+pub(crate) mod inputs;
 mod lesson;
 mod offers;
 mod read;
 mod record;
 
 pub use description::{Description, Entry};
+pub use inputs::blank;
 pub use lesson::lesson;
 pub use offers::offered;
 pub use read::{KEYS, Problem};
@@ -22,7 +24,6 @@ use crate::ShownRun;
 use faultline_protocol::Value;
 use faultline_protocol::sandbox::Sandbox;
 use faultline_scenario::Scenario;
-use faultline_scenario::notation::Notation;
 use faultline_scenario::window::outlasting;
 use faultline_sim::show::ConditionKind;
 use faultline_sim::time::{Instant, Span};
@@ -42,6 +43,8 @@ pub struct Composition {
     pub zones: Vec<Zone>,
     pub controls: Vec<Control>,
     pub tries: Vec<Try>,
+    /// What its own tries start from, in link syntax, unless that is only what its sandbox has.
+    inputs: Option<Vec<String>>,
     /// What differs in the run beside it. Empty without one.
     pub beside: Settings,
     /// The startup that playback skips, such as the first election.
@@ -221,18 +224,6 @@ pub(crate) enum Gauge {
     Backlog(String),
 }
 
-/// A scenario without what has been played in it: a sandbox keeps only its own faults.
-pub fn blank(scenario: &Scenario) -> Scenario {
-    let Some(sandbox) = scenario.sandbox() else {
-        return Scenario { faults: Vec::new(), schedule: None, ..scenario.clone() };
-    };
-
-    let topology = scenario.protocol.topology(&scenario.values);
-    let notation = Notation::new(scenario.protocol, &topology);
-    let faults = sandbox.spec.faults.iter().filter_map(|fault| notation.fault(fault).ok()).collect();
-    Scenario { faults, until: sandbox.spec.until, ..scenario.clone() }
-}
-
 impl Composition {
     /// `origin` is the sandbox as it opens.
     pub fn of_sandbox(sandbox: &Sandbox, origin: &Scenario) -> Result<Composition, Problem> {
@@ -264,7 +255,7 @@ impl Composition {
         self.authored.is_some_and(|authored| authored.has_tries)
     }
 
-    /// Those of a composed embed: the author's, or the sandbox's if they are listed.
+    /// Those of a composed figure: the author's, or the sandbox's if they are listed.
     pub fn listed_tries(&self) -> &[Try] {
         if self.has_own_tries() || self.has(&ControlKind::Tries) { &self.tries } else { &[] }
     }
@@ -290,6 +281,11 @@ impl ShownRun {
     /// Whether its link says what Live consists of.
     pub fn is_composed(&self) -> bool {
         self.scenario.figure_edits.is_some() && self.composition().authored.is_some()
+    }
+
+    /// The tries that it has in every outlet.
+    pub fn tries(&self) -> &[Try] {
+        if self.is_composed() { self.composition().listed_tries() } else { &self.composition().tries }
     }
 
     /// Whether the reader is expected to go on acting, so that no wait is final.

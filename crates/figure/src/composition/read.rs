@@ -1,6 +1,7 @@
 //! The one reader of descriptions. Each mistake is reported with its line, and with what would be right there.
 
 use super::ids::{id_of, key_of};
+use super::inputs;
 use super::offers::offered_beside;
 use super::{
     Button, Command, Composition, Control, ControlKind, Deed, Description, Entry, Gauge, Settings, Step, Target, Tier,
@@ -58,18 +59,23 @@ pub(super) fn read(base: Composition, description: &Description, scenario: &Scen
 
 impl<'a> Reader<'a> {
     fn composition(mut self, mut all: Composition, root: &'a Entry) -> Read<'a, Composition> {
-        for entry in &root.with_keys(&KEYS)?.entries {
+        for entry in &root.with_keys(&[&KEYS[..], &[inputs::KEY]].concat())?.entries {
             match entry.key.as_str() {
                 "hide" => all.hidden = entry.each(|item| self.node(item))?,
                 "grid" => all.grid = entry.each(|item| self.tier(item))?,
                 "zone" => all.zones = entry.each(|item| self.zone(item))?,
                 "controls" => all.controls = self.controls(entry, &all.controls)?,
                 "try" => all.tries = self.tries(entry, all.traffic.is_some() || root.get("traffic").is_some())?,
+                inputs::KEY => all.inputs = Some(entry.entries.iter().filter_map(|it| it.word.clone()).collect()),
                 "beside" => all.beside = self.settings(Some(entry))?,
                 "warm-up" => all.warm_up = entry.span()?,
                 "outage" => all.outage = Some(entry.span()?),
                 _ => all.traffic = Some(self.traffic(entry)?),
             }
+        }
+
+        if !all.has_own_tries() {
+            all.inputs = None;
         }
 
         let known = self.known_nodes(&all);

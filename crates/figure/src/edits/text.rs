@@ -1,6 +1,6 @@
 //! A figure's edits as TOML, with the keys of `annotations.toml`. The command line reads them.
 
-use crate::composition::{Description, Entry};
+use crate::composition::{Description, Entry, inputs};
 use faultline_protocol::annotation::{Annotation, Figure};
 use faultline_text::{Language, Text};
 
@@ -9,7 +9,9 @@ pub const RUN: &str = "run";
 
 /// A Markdown block with the link of the unedited run. A text that is the same in both languages is written as `language`.
 pub fn block(link: &str, figure: &Figure, description: &Description, language: Language) -> String {
-    let lines = format!("{RUN} = {}\n{}{}", quoted(link), write(figure, language), described(description, ""));
+    let mut description = description.clone();
+    description.remove(inputs::KEY);
+    let lines = format!("{RUN} = {}\n{}{}", quoted(link), write(figure, language), described(&description, ""));
     let longest = lines.split(|letter| letter != '`').map(str::len).max().unwrap_or_default();
     let fence = "`".repeat(3.max(longest + 1));
     format!("{fence}toml faultline\n{lines}{fence}\n")

@@ -255,7 +255,7 @@ impl Controls<'_> {
         Some(tool(name, choices.collect()))
     }
 
-    fn command(&self, button: &Button) -> Option<Input> {
+    pub(super) fn command(&self, button: &Button) -> Option<Input> {
         let fault = match &button.command {
             Command::Do(operations) => {
                 return operations.iter().find_map(|text| match operation(self.run, text) {

@@ -1,11 +1,12 @@
 //! Leads the user through a try: where playback pauses, and what to do there.
 
-use super::controls::{Choice, operation};
+use super::controls::{Choice, Controls, operation};
 use super::input::{Input, NOW};
-use super::outcome::{Outcome, settled, worst_moment};
+use super::is_refused;
+use super::outcome::{Grade, Outcome, decided, worst_moment};
 use super::pace::{Pace, idle_at};
 use crate::ShownRun;
-use crate::composition::{Command, Composition, ControlKind, Deed, Step, Try, TryKind, Wait};
+use crate::composition::{Command, Composition, ControlKind, Deed, Step, Try, TryKind, Wait, blank};
 use faultline_scenario::Scenario;
 use faultline_scenario::notation::Notation;
 use faultline_scenario::words::{Words, span};
@@ -29,6 +30,8 @@ pub struct Guide {
     /// How many steps are done, and when the last one was.
     done: usize,
     since: Instant,
+    /// How many inputs it has started from.
+    given: usize,
     /// With the inputs so far.
     pub scenario: Scenario,
 }
@@ -49,25 +52,33 @@ pub struct Stop {
 }
 
 impl Guide {
-    /// At the start of a try. A sandbox's own has the sandbox's settings and the try's, whatever the user has chosen.
+    /// At the start of a try. An author's has the inputs of the figure's link. A sandbox's own has the sandbox's settings and
+    /// the try's, whatever the user has chosen.
     pub fn start(run: &ShownRun, index: usize) -> Option<Guide> {
         let composition = run.composition().clone();
         let mut scenario = if composition.has_own_tries() {
-            crate::composition::blank(&run.scenario)
+            run.scenario.clone()
         } else {
             Scenario { figure_edits: run.scenario.figure_edits.clone(), ..run.scenario.origin?.scenario() }
         };
         for (key, value) in &composition.tries.get(index)?.settings {
             scenario.set(key, *value);
         }
+        if scenario.protocol.conflict(&scenario.values).is_some() {
+            return None;
+        }
 
-        let is_possible = scenario.protocol.conflict(&scenario.values).is_none();
-        is_possible.then(|| Guide { index, composition, done: 0, since: run.warmed_up(), scenario })
+        let mut since = run.warmed_up();
+        if composition.has_own_tries() {
+            scenario = composition.rewound(&scenario);
+            since = composition.ready_at(&scenario);
+        }
+        Some(Guide { index, composition, done: 0, since, given: scenario.faults.len(), scenario })
     }
 
     /// At the start of the try that a composed figure opens in, if it has one.
     pub fn opening(run: &ShownRun) -> Option<Guide> {
-        if !run.is_composed() || run.composition().listed_tries().is_empty() {
+        if !run.is_composed() || run.tries().is_empty() {
             return None;
         }
         Guide::start(run, 0)
@@ -84,7 +95,19 @@ impl Guide {
     /// The same step, with the texts that its author has written since. `None` if the try is gone.
     pub fn reworded(self, run: &ShownRun) -> Option<Guide> {
         let composition = run.composition().clone();
-        (self.index < composition.tries.len()).then_some(Guide { composition, ..self })
+        let is_there =
+            self.index < run.tries().len() && composition.has_own_tries() == self.composition.has_own_tries();
+        is_there.then_some(Guide { composition, ..self })
+    }
+
+    /// Whether a run has just the inputs that this try starts from, under whatever settings.
+    pub fn is_at_start_of(&self, run: &ShownRun) -> bool {
+        let start = if self.composition.has_own_tries() {
+            self.composition.rewound(&run.scenario)
+        } else {
+            blank(&run.scenario)
+        };
+        start.faults == run.scenario.faults
     }
 
     /// Whether a run has just the inputs of this try. Its horizon may have moved.
@@ -116,7 +139,7 @@ impl Guide {
         };
 
         if let Some(step) = step {
-            let choice = Some(self.choice(run, &step.deed, message)?);
+            let choice = Some(self.labelled(run, self.choice(run, &step.deed, message)?, at));
             return Some(Stop { at, message, text: step.instruction.clone(), choice, outcome: None });
         }
 
@@ -125,10 +148,10 @@ impl Guide {
         }
         // No test has checked an author's try, which must neither pass nor fail just because it ends early.
         if self.composition.has_own_tries() {
-            at = settled(run, script, at).unwrap_or(at);
+            at = decided(run, pace, script, at).unwrap_or(at);
         }
 
-        let outcome = Outcome::of(run, script, at);
+        let outcome = self.outcome_in(run, at);
         let is_as_recorded = outcome.as_ref().is_some_and(|outcome| outcome.is_as_recorded);
         let text = if is_as_recorded { script.result.clone() } else { NOT_AS_RECORDED };
         Some(Stop { at, message, text, choice: None, outcome })
@@ -139,9 +162,30 @@ impl Guide {
         Some(run.expand_mentions(&self.choice(run, &step.deed, None)?.name))
     }
 
-    /// How the same try stands in the run beside it.
+    /// How the try stands in its own run, or in the run beside it.
     pub fn outcome_in(&self, run: &ShownRun, at: Instant) -> Option<Outcome> {
-        Outcome::of(run, self.script(), at)
+        let mut outcome = Outcome::of(run, self.script(), at)?;
+        if !self.leads(run) {
+            return Some(outcome);
+        }
+
+        outcome.is_as_recorded &= !self.has_refused_step(run);
+        if !outcome.is_as_recorded && outcome.grade == Grade::Good {
+            outcome.grade = Grade::Unconfirmed;
+        }
+        Some(outcome)
+    }
+
+    /// Whether an operation that the author's sentences rest on has not happened. A fix may well prevent one, and the link
+    /// may have made it already.
+    fn has_refused_step(&self, run: &ShownRun) -> bool {
+        if !self.composition.has_own_tries() || self.script().kind == TryKind::Fix {
+            return false;
+        }
+
+        let faults = &run.scenario.faults;
+        let is_given = |step: &Fault| faults.iter().take(self.given).any(|own| own.at_point(NOW) == step.at_point(NOW));
+        faults.iter().enumerate().skip(self.given).any(|(index, step)| is_refused(run, index) && !is_given(step))
     }
 
     /// Whether its steps follow each other without the user.
@@ -164,7 +208,7 @@ impl Guide {
             }
             None => (self.scenario.clone(), stop.at),
         };
-        Guide { done: self.done + 1, since, scenario, index: self.index, composition: self.composition.clone() }
+        Guide { done: self.done + 1, since, scenario, composition: self.composition.clone(), ..*self }
     }
 
     /// The next such message that no fault has hit, and when it is halfway.
@@ -235,6 +279,20 @@ impl Guide {
         Some(Choice { name, input: Some(Input::Inject(fault)) })
     }
 
+    /// A step of an author's try has the label of the listed button that injects the same fault there.
+    fn labelled(&self, run: &ShownRun, choice: Choice, at: Instant) -> Choice {
+        let Some(input) = choice.input.as_ref().filter(|_| self.composition.has_own_tries()) else { return choice };
+        let controls = Controls { run, event: run.trace.event_at(at), driver: None };
+        for control in &self.composition.controls {
+            let ControlKind::Button(buttons) = &control.kind else { continue };
+            let mut faults = buttons.iter().filter(|button| !matches!(button.command, Command::Do(_)));
+            if let Some(button) = faults.find(|it| controls.command(it).is_some_and(|own| is_alike(&own, input))) {
+                return Choice { name: run.expand_mentions(&button.name), ..choice };
+            }
+        }
+        choice
+    }
+
     /// The name of the button for an operation, with its mentions unexpanded. An author's comes first.
     fn button(&self, run: &ShownRun, operation: &str) -> Option<Text> {
         for control in self.composition.controls.iter().chain(&run.unedited().composition().controls) {
@@ -255,6 +313,19 @@ impl Guide {
 pub(crate) fn halfway(run: &ShownRun, message: &Message) -> Instant {
     let sent = run.trace.steps[message.sent as usize].at;
     sent + Span::micros(message.due.since(sent).as_micros() / 2)
+}
+
+/// Whether two inputs inject the same fault, whenever that is and however long it lasts.
+fn is_alike(one: &Input, other: &Input) -> bool {
+    let (Input::Inject(one), Input::Inject(other)) = (one, other) else { return false };
+    match (one, other) {
+        (Fault::Pause { node, .. }, Fault::Pause { node: other, .. })
+        | (Fault::Crash { node, .. }, Fault::Crash { node: other, .. }) => node == other,
+        (Fault::Partition { groups, .. }, Fault::Partition { groups: other, one_way: false, .. }) => {
+            groups.iter().all(|group| other.contains(group))
+        }
+        _ => false,
+    }
 }
 
 fn crash(name: &Text) -> Text {

@@ -93,16 +93,18 @@ impl Input {
 }
 
 fn discard_future(faults: &mut Vec<Fault>, run: &ShownRun, event: EventIndex, now: Instant) {
+    let own = run.composition().own_inputs(&run.scenario);
     let mut injected = run.trace.injected.iter();
     faults.retain(|fault| {
         let first_step = injected.next().and_then(|steps| steps.first());
         match fault.injection_point() {
+            _ if own.contains(fault) => true,
             Some(InjectionPoint::At(at)) => at < now,
             _ => first_step.is_some_and(|step| *step < run.end_of(event)),
         }
     });
 
-    for fault in faults {
+    for fault in faults.iter_mut().filter(|fault| !own.contains(fault)) {
         if let Fault::Partition { at, lasting, .. } = fault {
             lasting.take_if(|lasting| *at + *lasting > now);
         }

@@ -40,6 +40,12 @@ pub fn last_fault(run: &ShownRun) -> EventIndex {
     run.trace.injected.iter().filter_map(|steps| steps.first()).max().map_or(0, |step| run.trace.event_of(*step))
 }
 
+/// Whether the input with this index is an operation that its node could not carry out.
+pub(crate) fn is_refused(run: &ShownRun, index: usize) -> bool {
+    let is_operation = matches!(run.scenario.faults.get(index), Some(Fault::CustomFault { .. }));
+    is_operation && run.trace.injected.get(index).is_some_and(Vec::is_empty)
+}
+
 /// The faults that have begun by this event and have not been healed, each with its index and its start.
 fn active_faults(run: &ShownRun, event: EventIndex) -> impl Iterator<Item = (usize, &Fault, Instant)> {
     let end = run.end_of(event);

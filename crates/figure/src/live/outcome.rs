@@ -1,7 +1,7 @@
 //! How a try ends: the state of its property, or the peak of its measure.
 
-use super::Flight;
 use super::status::violations;
+use super::{Flight, Pace};
 use crate::ShownRun;
 use crate::composition::{Try, TryKind};
 use crate::load::Load;
@@ -9,7 +9,7 @@ use crate::ownership::Ownership;
 use faultline_check::{Property, PropertyKind, Verdict};
 use faultline_scenario::run::PropertyVerdict;
 use faultline_sim::time::Instant;
-use faultline_sim::trace::NodeId;
+use faultline_sim::trace::{EventIndex, NodeId, StepKind};
 use faultline_text::{Text, say};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -19,6 +19,8 @@ pub enum Grade {
     Bad,
     /// Something fails, but as the price of a design and not as a bug.
     TradeOff,
+    /// Nothing fails, but the run is not the one that the try's author has described.
+    Unconfirmed,
 }
 
 #[derive(Clone)]
@@ -92,15 +94,29 @@ pub(super) fn worst_moment(run: &ShownRun, script: &Try, from: Instant, to: Inst
     first_violation(run, script).filter(|at| (from..=to).contains(at))
 }
 
-/// When the try's property is next as it is at the end of the run, unless it is so already.
-pub(super) fn settled(run: &ShownRun, script: &Try, now: Instant) -> Option<Instant> {
+/// When the try's outcome is decided, if that is after `now`. A wait that has yet to begin is not over.
+pub(super) fn decided(run: &ShownRun, pace: &Pace, script: &Try, now: Instant) -> Option<Instant> {
     let result = verdict(run, script.property?)?;
     if result.property.kind == PropertyKind::Always {
         return first_violation(run, script).filter(|at| *at > now);
     }
 
-    let next = result.turns.iter().map(|turn| run.trace.event(*turn).at).find(|at| *at > now);
-    next.filter(|_| holds_at(result, run, now) != (result.verdict == Verdict::Holds))
+    // A system that only repeats itself may go on turning the property forever.
+    let time = |event: &EventIndex| run.trace.event(*event).at;
+    let latest = result.turns.iter().rfind(|turn| **turn <= pace.last_novelty());
+    let mut at = latest.map_or(now, time).max(now);
+    if holds_at(result, run, at) != (result.verdict == Verdict::Holds) {
+        at = result.turns.iter().map(time).find(|turn| *turn > at).unwrap_or(at);
+    }
+
+    // A node shows what it has decided, such as a released lock, only once that is durable.
+    let turned = result.turns.iter().map(time).rfind(|turn| *turn <= at);
+    for step in &run.trace.steps {
+        if matches!(step.kind, StepKind::Durable(record) if Some(run.trace.local(record).due) == turned) {
+            at = at.max(step.at);
+        }
+    }
+    (at > now).then_some(at)
 }
 
 fn first_violation(run: &ShownRun, script: &Try) -> Option<Instant> {

@@ -19,7 +19,7 @@ pub struct Played {
 impl Played {
     /// The try that a run is the whole of. If `may_continue`, it can also be the first that the run is the beginning of.
     pub fn of(run: &ShownRun, may_continue: bool) -> Option<Played> {
-        let guides = (0..run.composition().tries.len()).filter_map(|index| Guide::start(run, index));
+        let guides = (0..run.tries().len()).filter_map(|index| Guide::start(run, index));
         let alike =
             guides.filter(|it| (&it.scenario.values, it.scenario.seed) == (&run.scenario.values, run.scenario.seed));
         let mut played: Vec<Played> = alike.filter_map(|guide| Played::through(guide, run.warmed_up())).collect();
@@ -28,6 +28,11 @@ impl Played {
         let whole = played.iter().position(|it| it.run.scenario.faults == *faults);
         let begun = played.iter().position(|it| may_continue && it.run.scenario.faults.starts_with(faults));
         Some(played.swap_remove(whole.or(begun)?))
+    }
+
+    /// Whether the run has nothing but its figure's inputs and the first steps of one of its tries.
+    pub fn is_in_try(run: &ShownRun) -> bool {
+        Guide::opening(run).is_some_and(|first| first.is_at_start_of(run)) || Played::of(run, true).is_some()
     }
 
     pub(crate) fn through(guide: Guide, now: Instant) -> Option<Played> {
@@ -43,6 +48,11 @@ impl Played {
             now = stop.at;
             // A sandbox's stop may be beyond its horizon.
             let run = simulate(guide.scenario.clone(), now);
+            // As on the page, that longer run may show that an author's try is decided later.
+            let is_open = stop.outcome.is_some() && run.composition().has_own_tries();
+            if is_open && guide.stop(&run, &Pace::of(&run)).is_some_and(|later| later.at > now) {
+                continue;
+            }
             if stop.choice.is_none() || stops.len() == steps {
                 stops.push(stop);
                 return Some(Played { run, guide, stops });

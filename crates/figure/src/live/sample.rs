@@ -18,13 +18,11 @@ const SPACING_LATENCIES: u64 = 12;
 
 /// The first events of a run under its own settings, and under those of each try. Empty without tries, outside a sandbox.
 pub fn variants(run: &ShownRun) -> Vec<ShownRun> {
-    let composition = run.composition();
     let own = match run.scenario.origin {
         Some(origin) if run.scenario.values.is_sandbox() && !run.is_composed() => Some(origin.scenario()),
         _ => None,
     };
-    let count = if run.is_composed() { composition.listed_tries().len() } else { composition.tries.len() };
-    let tries = (0..count).filter_map(|index| Guide::start(run, index));
+    let tries = (0..run.tries().len()).filter_map(|index| Guide::start(run, index));
 
     let mut variants: Vec<ShownRun> = Vec::new();
     for scenario in own.into_iter().chain(tries.map(|guide| guide.scenario)) {

@@ -10,10 +10,11 @@ use super::exploring::saved_run::SavedRun;
 use super::shared::Shared;
 use super::{Browser, PlayerState, Route, ScenarioHandle, Section, State, Theme, partial_run, presenting};
 use faultline_figure::ShownRun;
-use faultline_figure::live::Guide;
+use faultline_figure::live::{Guide, Played};
 use faultline_figure::subject::suited_to;
 use faultline_figure::talk::{SLIDE, Talk};
 use faultline_link::{Address, Route as Named};
+use faultline_scenario::Scenario;
 use faultline_scenario::catalogue::{Catalogue, Listed};
 use faultline_scenario::link::{self, Link, Picture};
 use faultline_scenario::program;
@@ -189,7 +190,7 @@ pub(crate) fn open_scene(state: &mut State, link: Link) {
     // A slide looks the same on every machine.
     let preferred = state.preferred_picture.take();
     open(state, link);
-    state.player.history.is_demonstration = false;
+    state.player.history.is_demonstration &= state.player.run.is_composed();
     state.picture = Some(state.chosen_picture());
     state.preferred_picture = preferred;
     if state.player.is_live() {
@@ -278,12 +279,14 @@ fn open(state: &mut State, mut link: Link) {
 fn player_of(link: &mut Link, is_embedded: bool) -> PlayerState {
     let warning = link.warning();
     let mut player = PlayerState::open(link.scenario.clone(), link.scenario_spec.map(ScenarioHandle));
-    if is_embedded && latest_instant(link).is_none() && link.diagram().is_none_or(|it| it == Picture::Live) {
-        // A composed figure begins with its first try, whatever its link has played.
-        if let Some(guide) = Guide::opening(&player.run) {
-            link.digest = None;
-            player = PlayerState::open(guide.scenario, player.scenario_spec);
-        }
+    // A composed figure begins with its first try. Only a page goes on with free play, which its address alone keeps.
+    if latest_instant(link).is_none()
+        && link.diagram().is_none_or(|it| it == Picture::Live)
+        && let Some(guide) = Guide::opening(&player.run)
+        && (is_embedded || Played::is_in_try(&player.run))
+    {
+        link.digest = None;
+        player = PlayerState::open(guide.scenario, player.scenario_spec);
     }
 
     player.as_written = link.is_as_written(CATALOGUE);
@@ -340,6 +343,10 @@ fn show(state: &mut State, link: Link) {
         None => begin(state),
     }
     state.player.history.is_demonstration = opens_in_first_try(state, &link);
+    if state.player.history.is_demonstration {
+        // With reduced motion, the run would rest beyond the try's first step.
+        state.player.seek(state.player.plays_from());
+    }
     if state.default_search().is_some() {
         state.inquiry = None;
     }
@@ -383,6 +390,12 @@ pub fn of_demonstration(state: &State) -> Option<Link> {
     player.history.is_demonstration.then(|| Link { scenario: (*player.author).clone(), ..link_of(state) })
 }
 
+/// The run that a composed figure with tries is passed on as, whichever of them has been played last.
+pub fn first_try(state: &State) -> Option<Scenario> {
+    let first = Guide::opening(&state.player.run).filter(|_| state.chosen_picture() == Picture::Live)?;
+    Some(first.scenario)
+}
+
 /// Seeks within an embed's current run without recomputing it.
 fn seek_embed(state: &mut State, link: &Link) {
     let player = &mut state.player;
@@ -423,6 +436,9 @@ pub fn of(state: &State) -> String {
             let player = &state.player;
             if let Some(beside) = &player.saved_run {
                 return beside.address.to_string();
+            }
+            if let Some(start) = &player.recording {
+                return Link { scenario: (**start).clone(), ..link_of(state) }.to_string();
             }
             if let Some(mut link) = of_demonstration(state) {
                 link.view.extend(link.embed.then(|| link::TRIES.to_owned()));

@@ -3,13 +3,14 @@
 mod beside;
 mod bookmark;
 mod playback;
+mod recording;
 #[cfg(test)]
 mod tests;
 pub mod words;
 
 pub use beside::Beside;
 pub use bookmark::Bookmark;
-pub use playback::{Playback, Toolbar, Tools};
+pub use playback::{LeftTry, Playback, Toolbar, Tools};
 
 use crate::edit::{edit, setting};
 use crate::shared::Shared;
@@ -44,8 +45,16 @@ pub enum Command {
     Explain(&'static str),
     /// Returns to the untouched sandbox or the link's run, as an edit that can be undone.
     StartOver,
-    /// The same, but with the current settings and no input at all. A try is recorded from there.
+    /// The same, but with the current settings and no input at all.
     StartBlank,
+    /// The same, but with the inputs that the figure's tries start from.
+    Rewind,
+    /// Rewinds, and begins to record a try.
+    Record,
+    /// Goes on with a recording, paused at this time. The runs are its start, and what has been played.
+    ResumeRecording(Box<[Scenario; 2]>, Instant),
+    /// Returns to the figure's own run.
+    EndRecording,
     /// Goes to the start of the try with this index, as an edit that can be undone.
     StartTry(usize),
     /// Pauses at this time in the run of a try that was in progress.
@@ -66,6 +75,13 @@ pub(crate) fn act(state: &mut State, command: Command) {
         Command::Explain(property) => explain(state, property),
         Command::StartOver => start_over(state, untouched(&state.player)),
         Command::StartBlank => start_over(state, composition::blank(&state.player.run.scenario)),
+        Command::Rewind => start_over(state, recording::rewound(&state.player.run)),
+        Command::Record => recording::begin(state),
+        Command::ResumeRecording(runs, at) => {
+            let [start, played] = *runs;
+            recording::resume(state, start, played, at);
+        }
+        Command::EndRecording => recording::end(state),
         Command::StartTry(index) => start_try(state, index),
         Command::ReturnToTry(scenario, at) => {
             state.put(*scenario, words::START_TRY);
@@ -182,24 +198,34 @@ fn start_try(state: &mut State, index: usize) {
 
 /// A sandbox keeps the link's settings, but not what the link's author has played.
 fn untouched(player: &PlayerState) -> Scenario {
+    if let Some(start) = &player.recording {
+        return Scenario::clone(start);
+    }
+
     let scenario = Scenario { figure_edits: player.run.scenario.figure_edits.clone(), ..(*player.author).clone() };
+    if player.run.composition().has_own_tries() {
+        return player.run.composition().rewound(&scenario);
+    }
     // What the author of a composed figure has played is its opening state.
     if scenario.sandbox().is_some() && !player.run.is_composed() { composition::blank(&scenario) } else { scenario }
 }
 
 impl State {
-    /// The tries on offer. A talk and a bare or read-only embed have none.
+    /// The tries on offer. A bare or read-only embed has none, and a slide only those of a composed figure.
     pub fn tries(&self) -> &[Try] {
-        let composition = self.player.run.composition();
-        if self.stage.is_some() || self.frame.only.is_some() || self.frame.read_only {
-            return &[];
-        }
-        if self.is_composed_embed() { composition.listed_tries() } else { &composition.tries }
+        let run = &self.player.run;
+        let is_plain_slide = self.stage.is_some() && !run.is_composed();
+        if is_plain_slide || self.frame.only.is_some() || self.frame.read_only { &[] } else { run.tries() }
     }
 
-    /// Whether it shows only what its author has listed.
+    /// Whether Live shows only what its author has listed. That is the same on a page, on a slide and in an embed.
+    pub fn is_composed(&self) -> bool {
+        self.frame.only.is_none() && self.player.is_live() && self.player.run.is_composed()
+    }
+
+    /// Whether the composed figure is all that the page has.
     pub fn is_composed_embed(&self) -> bool {
-        self.frame.embedded && self.frame.only.is_none() && self.player.is_live() && self.player.run.is_composed()
+        self.frame.embedded && self.is_composed()
     }
 }
 

@@ -5,8 +5,10 @@ use crate::shared::Shared;
 use crate::{Action, PlayerState};
 use faultline_figure::ShownRun;
 use faultline_figure::live::{
-    Choice, Controls, Guide, Input, Moment, Observer, Outcome, Pace, Played, Status, Stop, Tool, Twin, last_fault,
+    Choice, Controls, Guide, Input, Moment, Observer, Outcome, Pace, Played, Status, Stop, Tool, Twin, horizon,
+    last_fault,
 };
+use faultline_scenario::Scenario;
 use faultline_sim::time::Instant;
 use faultline_sim::trace::EventIndex;
 use faultline_text::Text;
@@ -36,8 +38,16 @@ pub enum Tools {
     Listed,
 }
 
+/// A try that was in progress when Live was left.
+pub struct LeftTry {
+    opened: Shared<Scenario>,
+    guide: Guide,
+}
+
 /// Follows the player's run and event. Positions are those of [`Pace`].
 pub struct Playback {
+    /// The run of the link that was opened. No try outlives that.
+    opened: Shared<Scenario>,
     run: Shared<ShownRun>,
     event: EventIndex,
     pace: Pace,
@@ -75,6 +85,7 @@ impl Playback {
         let mut observer = Observer::default();
         let (moment, toolbar) = observe(&mut observer, &run, player.cursor, tools);
         let mut playback = Playback {
+            opened: player.author.clone(),
             run,
             event: player.cursor,
             pace,
@@ -99,7 +110,9 @@ impl Playback {
         let is_placed_elsewhere = player.placed.is_some_and(|placed| placed.instant != now);
         let keeps_time = player.run.trace.event_at(now) == player.cursor && !is_placed_elsewhere;
 
-        if self.run != player.run {
+        if self.opened != player.author {
+            *self = Playback::with(self.tools, player);
+        } else if self.run != player.run {
             let guide = self.guide.take().filter(|guide| guide.leads(&player.run));
             *self = match guide.and_then(|guide| guide.reworded(&player.run)) {
                 Some(guide) => Playback::guided(self.tools, player, Some(guide)),
@@ -179,6 +192,9 @@ impl Playback {
 
     /// What the play button does. Only at the very end does it start again: a lease may run down after the last event.
     pub fn toggle(&self, player: &PlayerState) -> Action {
+        if player.is_sandbox() && horizon::is_exhausted(&self.run, self.event) {
+            return Action::Live(Command::StartOver);
+        }
         match (player.playing && self.awaited_step(player).is_none(), player.is_played() && self.is_at_end(player)) {
             (true, _) => Action::Pause,
             (false, true) => Action::Play,
@@ -228,15 +244,25 @@ impl Playback {
     }
 
     /// The try in progress, for [`Playback::return_to`].
-    pub fn guide(&self) -> Option<Guide> {
-        self.guide.clone()
+    pub fn left_try(&self) -> Option<LeftTry> {
+        Some(LeftTry { opened: self.opened.clone(), guide: self.guide.clone()? })
     }
 
-    /// Goes on with a try after the user has looked at another picture, unless they have changed the run there.
-    pub fn return_to(&mut self, guide: Guide) {
-        if self.guide.is_none() && guide.leads(&self.run) {
-            self.lead(Some(guide));
+    /// Goes on with a try after the user has looked at another picture, unless they have changed the run or opened a link.
+    pub fn return_to(&mut self, LeftTry { opened, guide }: LeftTry) {
+        if self.guide.is_none() && opened == self.opened && guide.leads(&self.run) {
+            self.lead(guide.reworded(&self.run));
         }
+    }
+
+    /// Goes to the try that a composed figure opens in. Returns an action unless its run is on the screen.
+    pub fn open_first_try(&mut self) -> Option<Action> {
+        let first = Guide::opening(&self.run)?;
+        if !first.leads(&self.run) {
+            return Some(self.start_try(0));
+        }
+        self.lead(Some(first));
+        None
     }
 
     /// Whether the user has paused a try on its way to the next stop. One that plays by itself may not have begun.

@@ -275,3 +275,63 @@ fn a_bookmark_leaves_another_run_alone() {
     }
     assert_eq!(Bookmark::read("1 soon"), None);
 }
+
+#[test]
+fn play_starts_over_at_the_limit() {
+    let mut page = Page::open("1/raft-sandbox?embed=1&figure.controls=crash:s1&t=85.3s");
+    let play = page.playback.play_or_pause(&page.state.player);
+    page.act(play).act(Action::Speed(Speed(u16::MAX))).watch(2);
+    assert!(matches!(page.playback.status(), Status::AtLimit));
+
+    let play = page.playback.play_or_pause(&page.state.player);
+    assert!(matches!(page.act(play).playback.status(), Status::Healthy));
+    assert!(page.state.player.playing && page.state.player.cursor == page.state.player.plays_from());
+}
+
+#[test]
+fn a_try_does_not_survive_into_another_link() {
+    for (controls, expected) in [("reset", None), ("tries,reset", Some(0))] {
+        let mut page = Page::open("1/redis-lock-sandbox?figure.controls=tries&embed=1");
+        let start = page.playback.start_try(1);
+        let left = page.act(start).playback.left_try().unwrap();
+
+        page.act(Action::Visit(format!("1/redis-lock-sandbox?figure.controls={controls}&embed=1")));
+        page.playback.return_to(left);
+        assert_eq!(page.playback.current_try(), expected, "{controls}");
+    }
+}
+
+#[test]
+fn what_is_recorded_stays_out_of_the_address_and_of_the_figure() {
+    let link = "1/2pc-sandbox?do=cl@1s:place-order";
+    let mut page = Page::open(link);
+    assert_eq!(page.act(Action::Live(Command::Record)).playback.now().as_micros(), 1_000_000);
+
+    let mistake = Input::Set("mistake", faultline_protocol::Value::Choice("prepared-timeout-abort"));
+    page.watch(1).press(0).input(Some(mistake));
+    assert_eq!(page.faults(), 1);
+
+    let [kept, own] = [&address::of(&page.state), link].map(|link| Page::open(link).state.player.author);
+    assert_eq!((&kept.values, &kept.faults), (&own.values, &own.faults));
+    assert_eq!(page.act(Action::Live(Command::EndRecording)).faults(), 0);
+    assert_eq!(page.state.player.run.scenario.values, page.state.player.author.values);
+}
+
+#[test]
+fn a_recording_does_not_start_from_the_steps_of_a_sandboxs_try() {
+    let mut page = Page::open("1/2pc-sandbox");
+    assert_eq!(page.watch(5).faults(), 1);
+    assert_eq!(page.act(Action::Live(Command::Record)).faults(), 0);
+}
+
+#[test]
+fn a_page_reopens_a_composed_figure_in_its_first_try_but_keeps_free_play() {
+    let link = "1/2pc-sandbox?figure.controls=tries,tap";
+    let mut page = Page::open(link);
+    let start = page.playback.start_try(1);
+    let step = page.act(start).playback.proceed();
+    assert_eq!(Page::open(&address::of(&page.act(step).state)).playback.current_try(), Some(0));
+
+    let free = Page::open(&format!("{link}&crash=p1@7ms"));
+    assert_eq!((free.playback.current_try(), free.state.player.run.scenario.faults.len()), (None, 1));
+}

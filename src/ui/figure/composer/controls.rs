@@ -7,6 +7,7 @@ use faultline_figure::composition::change::Change;
 use faultline_figure::composition::{Control, ControlKind, offered};
 use faultline_figure::edits::FigureEdit;
 use faultline_protocol::Value;
+use faultline_scenario::Scenario;
 use faultline_text::{Text, say};
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
@@ -39,7 +40,7 @@ pub(super) fn view(editing: &Editing) -> Html {
                 <summary>{ editing.app.text(&Text::new("Faults and other parameters", "故障和其他参数")) }</summary>
                 { rows(further) }
             </details>
-            { setting_select(editing, "figure-beside", &Text::new("A second run beside it, with", "在旁边对比另一次运行，其设置为"), beside, on_beside) }
+            { setting_select(editing, &run.scenario, "figure-beside", &Text::new("A second run beside it, with", "在旁边对比另一次运行，其设置为"), beside, on_beside) }
         </>
     };
     section(editing, &Text::new("Controls", "控件"), contents)
@@ -66,9 +67,8 @@ fn row(editing: &Editing, control: &Control) -> Html {
     }
 }
 
-/// Every other value of each parameter that applies.
-fn settings(run: &ShownRun, chosen: Option<Setting>) -> Vec<(Text, Setting)> {
-    let scenario = &run.scenario;
+/// Every other value of each parameter that applies in a scenario.
+fn settings(run: &ShownRun, scenario: &Scenario, chosen: Option<Setting>) -> Vec<(Text, Setting)> {
     let mut settings = Vec::new();
     for control in offered(run) {
         let ControlKind::Setting(key, values) = control.kind else { continue };
@@ -87,13 +87,14 @@ fn settings(run: &ShownRun, chosen: Option<Setting>) -> Vec<(Text, Setting)> {
 
 pub(super) fn setting_select(
     editing: &Editing,
+    scenario: &Scenario,
     id: &'static str,
     name: &Text,
     chosen: Option<Setting>,
     on_choose: Callback<Option<Setting>>,
 ) -> Html {
     let app = &editing.app;
-    let settings = settings(&app.state.player.run, chosen);
+    let settings = settings(&app.state.player.run, scenario, chosen);
     let options: Html = settings.iter().map(|(name, setting)| {
         let value = format!("{}={}", setting.0, setting.1);
         html! { <option key={value.clone()} value={value.clone()} selected={chosen == Some(*setting)}>{ app.text(name) }</option> }

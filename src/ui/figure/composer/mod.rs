@@ -7,10 +7,10 @@ mod tries;
 use super::Editing;
 use super::field::Field;
 use crate::ui::live::{Live, Look};
+use faultline_figure::composition::blank;
 use faultline_figure::composition::change::Change;
 use faultline_figure::edits::FigureEdit;
 use faultline_figure::edits::encoding::TEXT_MAX;
-use faultline_protocol::Values;
 use faultline_state::Action;
 use faultline_state::live::Command;
 use faultline_text::{Text, say};
@@ -25,30 +25,26 @@ const RECORDING_HINT: Text = Text::new(
     "正在录制。点按钮，或点选节点、消息来注入故障。可以先暂停，找准时机。",
 );
 
-/// While a try is recorded: the settings from before that.
-pub(super) type Recorder = UseStateHandle<Option<Values>>;
-
-pub(super) fn preview(editing: &Editing, recorder: &Recorder) -> Html {
+pub(super) fn preview(editing: &Editing) -> Html {
     let app = &editing.app;
+    let is_recording = app.state.player.recording.is_some();
     let mover = editing.clone();
     let on_grid = Callback::from(move |lanes| drop(mover.apply(&[FigureEdit::Compose(Change::Grid(lanes))])));
-    let (look, hint) =
-        if recorder.is_some() { (Look::Recording, RECORDING_HINT) } else { (Look::Preview(on_grid), HINT) };
+    let (look, hint) = if is_recording { (Look::Recording, RECORDING_HINT) } else { (Look::Preview(on_grid), HINT) };
 
     html! {
         <>
             <p class="small muted">{ app.text(&hint) }</p>
-            <div class={classes!("live-stage", if recorder.is_some() { "figure-recording" } else { "figure-preview" })}>
-                <Live key={u8::from(recorder.is_some())} app={app.clone()} {look} />
+            <div class={classes!("live-stage", if is_recording { "figure-recording" } else { "figure-preview" })}>
+                <Live key={u8::from(is_recording)} app={app.clone()} {look} />
             </div>
-            if recorder.is_some() { { tries::stop_buttons(editing, recorder) } } else { { played(editing) } }
+            if is_recording { { tries::stop_buttons(editing) } } else { { played(editing) } }
         </>
     }
 }
 
 /// Closing the editor would lose a recording, so Escape leads to the button that keeps it.
-pub(super) fn on_key(recorder: &Recorder) -> Callback<KeyboardEvent> {
-    let is_recording = recorder.is_some();
+pub(super) fn on_key(is_recording: bool) -> Callback<KeyboardEvent> {
     Callback::from(move |event: KeyboardEvent| {
         if is_recording && event.key() == "Escape" && !event.default_prevented() {
             event.prevent_default();
@@ -57,7 +53,7 @@ pub(super) fn on_key(recorder: &Recorder) -> Callback<KeyboardEvent> {
     })
 }
 
-pub(super) fn panel(editing: &Editing, recorder: &Recorder) -> Html {
+pub(super) fn panel(editing: &Editing) -> Html {
     let run = &editing.app.state.player.run;
     if let Some(problem) = run.description_problem() {
         let remove = Text::new("Remove that part", "删除这一项");
@@ -70,27 +66,40 @@ pub(super) fn panel(editing: &Editing, recorder: &Recorder) -> Html {
     }
 
     html! {
-        <fieldset class="composer" disabled={recorder.is_some()}>
+        <fieldset class="composer" disabled={editing.app.state.player.recording.is_some()}>
             { nodes::view(editing) }
             { controls::view(editing) }
-            { tries::view(editing, recorder) }
+            { tries::view(editing) }
         </fieldset>
     }
 }
 
-/// What the author has played is part of the link, and every reader would see it replayed.
+/// What the author has played is part of the link, and every reader would see it replayed. The tries start from it.
 fn played(editing: &Editing) -> Option<Html> {
     let run = &editing.app.state.player.run;
-    let count =
-        run.scenario.faults.len().saturating_sub(faultline_figure::composition::blank(&run.scenario).faults.len());
-    if count == 0 || !run.composition().listed_tries().is_empty() {
+    let has_tries = run.composition().has_own_tries();
+    let own = if has_tries { run.composition().rewound(&run.scenario) } else { run.scenario.clone() };
+    let usual = blank(&run.scenario).faults;
+    let count = own.faults.iter().filter(|fault| !usual.contains(fault)).count();
+    if count == 0 || (!has_tries && !run.composition().listed_tries().is_empty()) {
         return None;
     }
 
-    let sentence =
-        say!("The figure replays what has been played here (inputs: {count}).", "这张图会重放已有的 {count} 次操作。");
+    let sentence = if has_tries {
+        say!(
+            "Each try starts from what was played before (inputs: {count}).",
+            "每个实验都从已有的 {count} 次操作之后开始。"
+        )
+    } else {
+        say!("The figure replays what has been played here (inputs: {count}).", "这张图会重放已有的 {count} 次操作。")
+    };
     let handler = editing.clone();
-    let onclick = move |_| handler.then(Action::Live(Command::StartBlank));
+    let onclick = move |_| {
+        handler.then(Action::Live(Command::StartBlank));
+        if has_tries {
+            handler.apply(&[FigureEdit::Compose(Change::ClearInputs)]);
+        }
+    };
     Some(html! {
         <p class="small muted figure-played">
             { editing.app.text(&sentence) }

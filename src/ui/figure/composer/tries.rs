@@ -1,15 +1,15 @@
 //! Recording tries, and writing their sentences.
 
 use super::controls::{Setting, setting_select};
-use super::{Editing, Recorder, button, field, section};
+use super::{Editing, field, section};
 use crate::ui::environment;
 use crate::ui::figure::switches::checkbox;
 use faultline_figure::composition::change::{Change, Sentence};
 use faultline_figure::composition::{Entry, Recording, Try, TryKind};
 use faultline_figure::edits::FigureEdit;
 use faultline_figure::live::Guide;
+use faultline_state::Action;
 use faultline_state::live::{Command, words};
-use faultline_state::{Action, ScenarioEdit};
 use faultline_text::{Text, say};
 use yew::prelude::*;
 
@@ -17,7 +17,7 @@ use yew::prelude::*;
 const TRIES_MAX: usize = 5;
 pub(super) const STOP_ID: &str = "stop-recording";
 
-pub(super) fn view(editing: &Editing, recorder: &Recorder) -> Html {
+pub(super) fn view(editing: &Editing) -> Html {
     let app = &editing.app;
     let run = &app.state.player.run;
     let entries =
@@ -28,11 +28,17 @@ pub(super) fn view(editing: &Editing, recorder: &Recorder) -> Html {
 
     let on_record = {
         let editing = editing.clone();
-        let recorder = recorder.clone();
         move |_| {
-            editing.then(Action::Live(Command::StartBlank));
-            recorder.set(Some(editing.app.state.player.run.scenario.values.clone()));
+            editing.then(Action::Live(Command::Record));
             gloo::timers::callback::Timeout::new(0, || environment::focus(STOP_ID)).forget();
+        }
+    };
+    let on_remove = {
+        let editing = editing.clone();
+        move |_| {
+            // Or else the steps that the preview has played would become the figure's inputs.
+            editing.then(Action::Live(Command::Rewind));
+            editing.apply(&[FigureEdit::Compose(Change::RemoveLastTry)]);
         }
     };
     let contents = html! {
@@ -44,7 +50,7 @@ pub(super) fn view(editing: &Editing, recorder: &Recorder) -> Html {
                     { app.text(&Text::new("● Record a try", "● 录制实验")) }
                 </button>
                 if !entries.is_empty() {
-                    { button(editing, "remove-try", &Text::new("Remove the last", "删除最后一个"), Change::RemoveLastTry) }
+                    <button class="button" id="remove-try" onclick={on_remove}>{ app.text(&Text::new("Remove the last", "删除最后一个")) }</button>
                 }
             </p>
         </>
@@ -53,29 +59,19 @@ pub(super) fn view(editing: &Editing, recorder: &Recorder) -> Html {
 }
 
 /// Below the picture, while a try is recorded.
-pub(super) fn stop_buttons(editing: &Editing, recorder: &Recorder) -> Html {
+pub(super) fn stop_buttons(editing: &Editing) -> Html {
     let stop = |keeps: bool| {
         let editing = editing.clone();
-        let recorder = recorder.clone();
         move |_: MouseEvent| {
-            let Some(before) = (*recorder).clone() else { return };
             let player = &editing.app.dispatcher.state().player;
-
-            // The figure keeps the settings that it had. The try has its own.
-            editing.then(Action::Live(Command::StartBlank));
-            for key in player.run.scenario.protocol.parameters().iter().map(|parameter| parameter.key) {
-                if let Some(value) = before.get(key).filter(|value| Some(*value) != player.run.scenario.values.get(key))
-                {
-                    editing.then(Action::Change(ScenarioEdit::Set(key, value)));
-                }
-            }
+            let Some(start) = &player.recording else { return };
+            editing.then(Action::Live(Command::EndRecording));
 
             // Last, so that Undo removes it.
             if keeps {
-                let recording = Recording::of(&player.run, before, player.position().instant);
+                let recording = Recording::of(&player.run, start, player.position().instant);
                 editing.apply(&[FigureEdit::Compose(Change::AddTry(recording))]);
             }
-            recorder.set(None);
             gloo::timers::callback::Timeout::new(0, || environment::focus("record-try")).forget();
         }
     };
@@ -146,10 +142,14 @@ fn Fix(FixProps { editing }: &FixProps) -> Html {
     };
 
     let app = &editing.app;
+    // The preview may show another try, with other settings.
+    let run = &app.state.player.run;
+    let broken = Guide::start(run, run.tries().len().saturating_sub(1));
+    let scenario = broken.as_ref().map_or(&run.scenario, |broken| &broken.scenario);
     let onclick = chosen.map(|setting| super::changing(editing, Change::AddFix { setting, shows_bug: *shows_bug }));
     html! {
         <div class="figure-form">
-            { setting_select(editing, "fix-setting", &Text::new("Fix it: the same steps, with", "修复：步骤不变，改为"), *chosen, on_choose) }
+            { setting_select(editing, scenario, "fix-setting", &Text::new("Fix it: the same steps, with", "修复：步骤不变，改为"), *chosen, on_choose) }
             { checkbox(app, "fix-beside".to_owned(), &Text::new("Show the bug beside the fix", "把故障与修复并排显示"), *shows_bug, on_toggle) }
             <p><button class="button" id="add-fix" disabled={onclick.is_none()} {onclick}>{ app.text(&Text::new("Add “Fix it”", "添加“修复”")) }</button></p>
         </div>

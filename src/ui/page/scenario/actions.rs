@@ -9,6 +9,7 @@ use crate::ui::exploring::default_search::ShowResult;
 use crate::ui::faults::targets::FLOW_ID;
 use crate::ui::icon::{self, icon};
 use crate::ui::playground::source::SOURCE_ID;
+use faultline_figure::composition::ControlKind;
 use faultline_scenario::link::Picture;
 use faultline_scenario::words::Words;
 use faultline_sim::fault::Fault;
@@ -88,13 +89,15 @@ fn fault_chips(app: &AppContext) -> Html {
     let shown = if faults.len() > CHIPS_MAX { CHIPS_MAX - 1 } else { faults.len() };
     let more = faults.len() - shown;
     let list_all = app.dispatcher.on(|_: MouseEvent| Action::Open(Some(Section::Faults)));
+    let takes_taps = app.state.diagram() != Picture::Subject
+        && (!app.state.is_composed() || app.state.player.run.composition().has(&ControlKind::Tap));
     html! {
         <div class="fault-chips">
             { for faults.iter().enumerate().take(shown).map(chip) }
             if more > 0 {
                 <button class="quiet" onclick={list_all}>{ app.text(&say!("+{more} more", "另有 {more} 个")) }</button>
             }
-            if may_edit && faults.len() < CHIPS_MAX && app.state.diagram() != Picture::Subject { <small>{ app.text(&HINT) }</small> }
+            if may_edit && faults.len() < CHIPS_MAX && takes_taps { <small>{ app.text(&HINT) }</small> }
         </div>
     }
 }

@@ -40,10 +40,11 @@ fn header(app: &AppContext) -> Html {
     let Some(spec) = player.run.scenario.sandbox().map(|sandbox| &sandbox.spec) else { return Html::default() };
     let subject = subject_of(spec.id).filter(|_| !app.state.frame.embedded);
     let topic = subject.and_then(|(_, subject)| chapter(subject, app.language()));
-    // The tries take the place of the sandbox's own hint.
-    let has_tries = !app.state.tries().is_empty() && player.run.edited_caption().is_none();
+    // The tries take the place of the sandbox's own hint, and a composed figure may lack the controls that it names.
+    let is_replaced =
+        (!app.state.tries().is_empty() || app.state.is_composed()) && player.run.edited_caption().is_none();
     let hint =
-        resolved::of(&app.state).hint().filter(|_| !has_tries && !app.state.frame.read_only).map(|it| app.text(it));
+        resolved::of(&app.state).hint().filter(|_| !is_replaced && !app.state.frame.read_only).map(|it| app.text(it));
 
     html! {
         <div class="sandbox-header">
