@@ -11,6 +11,7 @@ use crate::drafts::{Content, Diagram, Document, Draft, Drafts, Input, Kind, Stor
 use crate::exploring::design::without_counterexample;
 use crate::program::{linked_text, rerun, text_of};
 use crate::{Action, Route, State};
+use faultline_figure::live::{Guide, Played};
 use faultline_mermaid::{Answers, Conversion, Presence, Refusal, convert, presence};
 use faultline_scenario::Scenario;
 use faultline_scenario::link::Link;
@@ -124,7 +125,11 @@ impl Playground {
         if state.links_opened != before.links_opened {
             self.open_address(drafts, state, is_bare);
         } else if state.route == Route::Scenario && self.shown.is_some() {
-            self.follow_run(drafts, state, state.player.run != before.player.run);
+            let is_new_run = state.player.run != before.player.run;
+            // Keeping a counterexample makes its run the user's own.
+            if is_new_run || state.player.saved_run.is_some() != before.player.saved_run.is_some() {
+                self.follow_run(drafts, state, is_new_run);
+            }
         }
         if state.language != before.language {
             self.translate(drafts);
@@ -350,6 +355,12 @@ fn on_screen(drafts: &Drafts<impl Storage>, state: &State, text: &str, version: 
 
 /// The scenario that a reload would open. A draft has the same, so that the two still belong together afterwards.
 fn addressed(state: &State) -> Scenario {
+    // What has been played of a try is the figure's, and a reload begins with the first.
+    let run = &state.player.run;
+    if let Some(first) = Guide::opening(run).filter(|_| Played::is_in_try(run)) {
+        return first.scenario;
+    }
+
     let link = Link::read(&address::of(state), CATALOGUE);
     link.map_or_else(|_| state.with_hidden_edits(state.player.run.scenario.clone()), |link| link.scenario)
 }
