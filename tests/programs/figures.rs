@@ -160,3 +160,30 @@ fn a_diagram_reaches_a_counterexample_and_its_fix_without_any_python() {
     let run = ShownRun::of(Link::read(links.trim(), KNOWN).unwrap().scenario);
     assert_eq!((violated(&run), &*run.edited_title().unwrap().en), (vec!["at-most-once"], "Twice"));
 }
+
+#[test]
+fn users_text_keeps_its_joiners_and_cannot_reorder_its_neighbours() {
+    const WORDS: [&str; 3] = ["👩\u{200d}💻 Dev", "می\u{200c}خواهم", "❤\u{fe0f}"];
+    let [name, request, response] = WORDS;
+    let diagram = format!(
+        "sequenceDiagram\ntitle {name}\nactor D as {name}\nD->>Api: {request}\nApi-->>D: {response}\nD->>Api: a\u{202e}b\n"
+    );
+    let folder = Folder::new("joiners");
+    let file = folder.write("flow.mmd", diagram);
+
+    for (format, picture) in [("svg", "steps"), ("svg", "timeline"), ("mermaid", "steps")] {
+        let (code, out, err) = streams(&["export", &format!("{file}?picture={picture}"), "--as", format]);
+        assert_eq!(code, 0, "{err}");
+        assert!(WORDS.iter().all(|words| out.contains(words)), "{format}, {picture}: {out}");
+        assert!(!out.contains('\u{202e}'), "{format}, {picture}");
+        // The plugins take their `alt` text from the title.
+        assert!(format != "svg" || out.contains(&format!("<title>{name}")), "{out}");
+    }
+
+    let sessions = format!(
+        "CREATE TABLE t (id INT PRIMARY KEY, {request} TEXT);\nINSERT INTO t VALUES (1, '');\n\
+         -- session {request}\nUPDATE t SET {request} = '{name}' WHERE id = 1;\n-- session B\nSELECT id FROM t;\n"
+    );
+    let (_, svg, err) = streams(&["export", &folder.write("sessions.sql", sessions), "--as", "svg"]);
+    assert!(svg.contains(name) && svg.matches(request).count() >= 2, "{svg}{err}");
+}

@@ -2,6 +2,7 @@
 
 use crate::chinese_words::are_joined;
 use faultline_text::Text;
+use faultline_text::direction::{ISOLATES, JOINERS};
 
 /// The font size in pixels that the estimates are for.
 pub const LABEL_PX: f64 = 13.0;
@@ -37,7 +38,7 @@ pub(crate) fn is_han(letter: char) -> bool {
 fn width_em(letter: char) -> f64 {
     match letter {
         _ if is_han(letter) => 1.0,
-        _ if faultline_text::direction::ISOLATES.contains(&letter) => 0.0,
+        _ if ISOLATES.contains(&letter) || JOINERS.contains(&letter) => 0.0,
         'i' | 'j' | 'l' | 'I' | '.' | ',' | ':' | ';' | '\'' | '|' | '!' => 0.32,
         ' ' | '\u{a0}' => 0.32,
         'f' | 't' | 'r' | '(' | ')' | '-' | '/' => 0.42,

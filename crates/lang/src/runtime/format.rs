@@ -5,7 +5,7 @@ use super::heap::Heap;
 use super::types::Mixin;
 use super::value::{Kind, Value};
 use crate::limits;
-use faultline_text::direction::{ISOLATES, isolated};
+use faultline_text::direction::{ISOLATES, JOINERS, isolated};
 use faultline_text::id::ID_RANKS;
 use std::fmt::Write;
 
@@ -30,10 +30,11 @@ struct Formatter<'a> {
 }
 
 /// Shortens a program's text for display, and replaces characters that are invisible or reorder their neighbours.
+/// Joiners stay, although `repr` escapes them as Python does.
 pub fn excerpt(text: &str, length_max: usize) -> String {
     let visible = |letter: char| match letter {
         '\n' | '\t' => ' ',
-        _ if ISOLATES.contains(&letter) => letter,
+        _ if ISOLATES.contains(&letter) || JOINERS.contains(&letter) => letter,
         _ if is_unprintable(letter) => char::REPLACEMENT_CHARACTER,
         _ => letter,
     };

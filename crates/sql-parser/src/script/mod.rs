@@ -12,6 +12,7 @@ mod scanner;
 pub(crate) mod transcript;
 
 use faultline_database::{Engine, Isolation};
+use faultline_text::direction::JOINERS;
 
 use crate::refusal::Result;
 use scanner::Scanner;
@@ -170,5 +171,5 @@ fn begins_transaction(statement: &str) -> bool {
 }
 
 fn is_in_word(letter: char) -> bool {
-    letter.is_alphanumeric() || letter == '_'
+    letter.is_alphanumeric() || letter == '_' || JOINERS.contains(&letter)
 }

@@ -1,5 +1,6 @@
 //! Tokens with their lines and spellings.
 
+use faultline_text::direction::JOINERS;
 use std::any::TypeId;
 
 use faultline_database::Engine;
@@ -45,7 +46,7 @@ impl Dialect for Lexicon {
     }
 
     fn is_identifier_part(&self, letter: char) -> bool {
-        letter.is_alphanumeric() || matches!(letter, '_' | '$')
+        letter.is_alphanumeric() || matches!(letter, '_' | '$') || JOINERS.contains(&letter)
     }
 
     fn is_delimited_identifier_start(&self, letter: char) -> bool {
