@@ -53,7 +53,7 @@ pub struct Refusal {
 pub fn convert(text: &str, answers: Answers, language: Language) -> Result<Conversion, Refusal> {
     let diagram = syntax::read(text)?;
     let refusal = |why| Refusal { line: diagram.line, why };
-    let tasks = plan::tasks(&diagram).ok_or_else(|| refusal(TOO_LARGE))?;
+    let tasks = plan::tasks(&diagram).map_err(|limit| refusal(too_large(&limit)))?;
 
     let steps = plan::steps(&diagram, &tasks);
     if let Some(number) =
@@ -68,7 +68,13 @@ pub fn convert(text: &str, answers: Answers, language: Language) -> Result<Conve
 
     let (program, variables) = python::write(&diagram, &tasks, answers, language);
     if program.len() > faultline_program::SOURCE_BYTES {
-        return Err(refusal(TOO_LARGE));
+        let size = program.len().div_ceil(1024);
+        let most = faultline_program::SOURCE_BYTES / 1024;
+        let limit = say!(
+            "its program would have {size} KB, and the limit is {most} KB",
+            "生成的程序有 {size} KB，上限为 {most} KB"
+        );
+        return Err(refusal(too_large(&limit)));
     }
     let protocol = compile(&program).map_err(|error| refusal(error.message))?;
     let mut scenario = long_enough(Scenario::of(protocol));
@@ -88,7 +94,10 @@ pub fn convert(text: &str, answers: Answers, language: Language) -> Result<Conve
     Ok(Conversion { program, scenario, steps, skipped: diagram.skipped })
 }
 
-const TOO_LARGE: Text = Text::new(
-    "This diagram is too large for a program. Convert one part of it.",
-    "这张时序图太大，无法转换成一个程序。请只转换其中一部分。",
-);
+/// Says which limit a diagram is over.
+fn too_large(limit: &Text) -> Text {
+    say!(
+        "This diagram is too large: {limit}. Convert one part of it.",
+        "这张时序图太大：{limit:#}。请只转换其中一部分。"
+    )
+}

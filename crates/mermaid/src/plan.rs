@@ -4,6 +4,7 @@
 //! the previous message has been sent, it sleeps until that must be so, at the default latency.
 
 use crate::syntax::{Diagram, Message, Statement};
+use faultline_text::{Text, say};
 
 /// The least and the most milliseconds that a message takes, with an fsync.
 const HOP_MS: [u64; 2] = [1, 2];
@@ -101,21 +102,22 @@ struct Planner<'a> {
     planned: usize,
 }
 
-/// The first are the participants' `main`. `None` if the diagram is too large.
-pub(crate) fn tasks(diagram: &Diagram) -> Option<Vec<Task>> {
+/// The first are the participants' `main`. The error is the limit that the diagram is over.
+pub(crate) fn tasks(diagram: &Diagram) -> Result<Vec<Task>, Text> {
     let state = State { frames: Vec::new(), last: 0 };
     let mut planner = Planner { diagram, tasks: Vec::new(), state, guards: Vec::new(), planned: 0 };
-    for node in 0..diagram.participants.len() {
-        let task = planner.add_task(node, Role::Main);
-        planner.state.frames.push(Frame { task, time: [0, 0], is_current: true, call: None });
+    if planner.whole().is_some() {
+        return Ok(planner.tasks);
     }
 
-    planner.ready(planner.first_sender(&diagram.statements)?)?;
-    planner.block(&diagram.statements)?;
-    while let Some(frame) = planner.state.frames.iter().find(|frame| frame.call.is_some()) {
-        planner.close(frame.task)?;
+    if planner.planned > STATEMENTS_MAX {
+        return Err(say!(
+            "it can have at most {STATEMENTS_MAX} statements, and those in a loop count several times",
+            "最多 {STATEMENTS_MAX} 条语句，循环中的语句按多次计算"
+        ));
     }
-    Some(planner.tasks)
+    let minutes = SLEEP_MAX_MS / 60_000;
+    Err(say!("a participant can wait at most {minutes} min for its turn", "参与者最多等待 {minutes} 分钟"))
 }
 
 /// The requests that are sent at most once, each with its number and its words.
@@ -138,6 +140,21 @@ impl Task {
 }
 
 impl Planner<'_> {
+    fn whole(&mut self) -> Option<()> {
+        let diagram = self.diagram;
+        for node in 0..diagram.participants.len() {
+            let task = self.add_task(node, Role::Main);
+            self.state.frames.push(Frame { task, time: [0, 0], is_current: true, call: None });
+        }
+
+        self.ready(self.first_sender(&diagram.statements)?)?;
+        self.block(&diagram.statements)?;
+        while let Some(frame) = self.state.frames.iter().find(|frame| frame.call.is_some()) {
+            self.close(frame.task)?;
+        }
+        Some(())
+    }
+
     fn block(&mut self, statements: &[Statement]) -> Option<()> {
         for statement in statements {
             self.planned += 1;

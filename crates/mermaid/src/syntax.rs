@@ -1,6 +1,6 @@
 //! Reads the text of a sequence diagram, which has one statement on each line.
 
-use crate::{Refusal, TOO_LARGE};
+use crate::{Refusal, too_large};
 use faultline_text::{Text, say};
 
 const TEXT_BYTES_MAX: usize = 256 * 1024;
@@ -111,7 +111,9 @@ struct Reader<'a> {
 
 pub(crate) fn read(text: &str) -> Result<Diagram, Refusal> {
     if text.len() > TEXT_BYTES_MAX {
-        return Err(Refusal { line: 1, why: TOO_LARGE });
+        let most = TEXT_BYTES_MAX / 1024;
+        let limit = say!("its text can have at most {most} KB", "文本最多 {most} KB");
+        return Err(Refusal { line: 1, why: too_large(&limit) });
     }
     let lines: Vec<(usize, &str)> = (1..).zip(text.lines().map(trimmed)).collect();
     let start = lines.iter().position(|(_, line)| is_header(line)).ok_or(Refusal {
@@ -336,7 +338,11 @@ impl<'a> Reader<'a> {
 
     fn condition(&mut self, condition: Condition, line: usize) -> Result<usize, Refusal> {
         if self.diagram.conditions.len() == CONDITIONS_MAX {
-            return Err(Refusal { line, why: TOO_LARGE });
+            let why = say!(
+                "A diagram has at most {CONDITIONS_MAX} conditions, and this line adds another. Merge or remove some “alt”, “opt”, “critical” or “break” blocks.",
+                "一张时序图最多有 {CONDITIONS_MAX} 个条件，而这一行又增加了一个。请合并或删除一些 alt、opt、critical 或 break 块。"
+            );
+            return Err(Refusal { line, why });
         }
         self.diagram.conditions.push(condition);
         Ok(self.diagram.conditions.len() - 1)

@@ -203,8 +203,20 @@ fn what_is_not_converted_is_listed_and_what_cannot_be_is_refused_on_its_line() {
         ("participant A", 1, "no message"),
         (&many, 17, "at most 16 nodes"),
         (&"loop\n".repeat(9), 10, "nested"),
-        (&"A->>B: x\n".repeat(3_000), 1, "too large"),
-        (&format!("{}A->>B: x\nC->>D: y\n{}", "loop 5 times\n".repeat(8), "end\n".repeat(8)), 1, "too large"),
+        (&"opt\nA->>B: x\nend\n".repeat(31), 92, "at most 30 conditions"),
+        (&"A->>B: x\n".repeat(400), 1, "the limit is 16 KB"),
+        (&"A->>B: x\n".repeat(3_000), 1, "at most 2000 statements"),
+        (
+            &format!("{}{}{}C->>D: y", "loop 5 times\n".repeat(8), "A->>B: x\n".repeat(6), "end\n".repeat(8)),
+            1,
+            "60 min",
+        ),
+        (&"A->>B: x\n".repeat(30_000), 1, "at most 256 KB"),
+        (
+            &format!("{}A->>B: x\nC->>D: y\n{}", "loop 5 times\n".repeat(8), "end\n".repeat(8)),
+            1,
+            "at most 2000 statements",
+        ),
     ] {
         let refusal =
             convert(&format!("sequenceDiagram\n{lines}"), Answers::default(), Language::English).err().unwrap();

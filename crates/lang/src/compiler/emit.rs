@@ -74,10 +74,11 @@ impl Compiler<'_> {
 
     pub(super) fn check_size(&self, at: Location) -> Result<()> {
         if self.instructions.max(self.body.labels.len()) > limits::INSTRUCTIONS {
+            let most = limits::INSTRUCTIONS;
             fail!(
                 at,
-                "The compiled program is too large. Simplify it, especially nested “finally” blocks.",
-                "编译后的程序过大。请精简，尤其是嵌套的 finally 块。"
+                "The compiled program is too large: the limit is {most} instructions. Simplify it, especially nested “finally” blocks.",
+                "编译后的程序过大：上限为 {most} 条指令。请精简，尤其是嵌套的 finally 块。"
             );
         }
         Ok(())
@@ -95,7 +96,12 @@ impl Compiler<'_> {
     pub(super) fn local(&mut self, name: &str) -> Result<u8> {
         let body = &mut self.body;
         if body.locals.len() == limits::LOCALS {
-            fail!(body.at, "This function has too many variables. Split it.", "这个函数的变量太多。请拆分。");
+            let most = limits::LOCALS;
+            fail!(
+                body.at,
+                "This function has too many variables: the limit is {most}. Split it.",
+                "这个函数的变量太多：上限为 {most} 个。请拆分。"
+            );
         }
         body.locals.push(name.to_owned());
         body.locals_max = body.locals_max.max(body.locals.len());
