@@ -101,6 +101,14 @@ test("a ring with one slider is made by pointing, and is all that its post shows
     }
   }));
 
+test("the key's field stays in its own place in the preview", () =>
+  visiting("1/load-balancer-ring-sandbox?figure.controls=key,seed", { viewport: { width: 1100, height: 800 } }, async (page) => {
+    await editor(page);
+    const place = await page.locator(".figure-preview label.key").boundingBox();
+    const field = await page.locator(".figure-preview label.key input").boundingBox();
+    assert.ok(field.x + field.width <= place.x + place.width, "it reaches into the next control");
+  }));
+
 test("a node moves by drag and by keyboard, and the link keeps its place", () =>
   visiting("1/2pc?participants=2&picture=live", laptop, async (page) => {
     await editor(page);

@@ -35,6 +35,7 @@ test("three taps queue two clients for a ZooKeeper lock and crash its holder", (
 
     await watchUntil(page, node("c2", "Holder"));
     assert.equal(await page.locator(node("c3", "Waiting")).count(), 1);
+    assert.equal(await page.locator("#flow [aria-live]").textContent(), "1 woken when Client 1's session expired");
     assert.equal(await page.locator(".live-status.is-violated").count(), 0);
   }, phone));
 
@@ -120,4 +121,18 @@ test("Undo takes a crash back", () =>
     await page.locator(node("s1", "Leader")).waitFor();
     await page.locator("#live-undo[aria-disabled]").waitFor();
     await address(page, /^#1\/raft-sandbox(?!.*crash=)/);
+  }));
+
+test("the ring announces what a click has moved and whose a typed key is, and nothing on arrival", () =>
+  visiting("1/load-balancer-ring-sandbox?embed=1&figure.controls=join,key", async (page) => {
+    const region = page.locator("#flow [aria-live=polite]");
+    await page.locator(node("p1")).waitFor();
+    assert.equal(await region.textContent(), "");
+
+    await tool(page, "Add a server").press("Enter");
+    await watchUntil(page, '#flow [role=img][aria-label*="3 of 12 keys"]');
+    assert.match(await region.textContent(), /^3 of 12 keys moved when Server 4 joined\. 25% of all possible keys move\./);
+
+    await page.getByRole("textbox", { name: "Key" }).fill("bob");
+    await region.filter({ hasText: /^Server \d has “bob”\. Its hash/ }).waitFor({ state: "attached" });
   }));

@@ -1,16 +1,20 @@
 //! The lock queue panel, checked against the traces and verdicts of the same runs.
 
+use super::live::{SIZES, frame};
 use crate::catalogue::KNOWN;
 use faultline_check::Verdict;
 use faultline_figure::ShownRun;
 use faultline_locks::components::locking::property;
+use faultline_picture::live::Stage;
 use faultline_protocol::Protocol;
 use faultline_scenario::catalogue::Listed;
 use faultline_sim::show::{
-    Condition, ConditionKind, Holder, LockState, Panel, Queue, ResourceWrite, WaitsOn, WriterStatus,
+    Condition, ConditionKind, HoldEnd, Holder, LockState, Panel, Queue, ResourceWrite, WaitsOn, WriterStatus,
 };
 use faultline_sim::time::Instant;
 use faultline_sim::trace::{NodeId, StretchKind};
+use faultline_testkit::Player;
+use faultline_text::Language;
 
 /// The scenarios of all lock protocols.
 fn locks() -> impl Iterator<Item = Listed> {
@@ -162,4 +166,56 @@ fn lock_metrics_match_the_run() {
     // The lease expires at 30.001 s. The client is paused until 41.002 s, writes, and releases on the response.
     let believed = measured("redis-lock-pause", "only-believed").expect("a time");
     assert!((11_001_000..11_010_000).contains(&believed), "{believed}");
+}
+
+#[test]
+fn only_the_holders_own_unlock_is_a_release() {
+    use HoldEnd::{Deleted, Released, SessionExpired};
+    for (link, expected) in [
+        ("zookeeper-lock-calm", Some((Released, 1))),
+        ("zookeeper-lock-holder-dies", Some((SessionExpired, 1))),
+        ("zookeeper-lock?servers=3&session=4s&work=5s&think=0ms&crash=c1@3s&until=12s", Some((SessionExpired, 1))),
+        ("zookeeper-lock-pause", Some((SessionExpired, 1))),
+        ("zookeeper-lock-operator", Some((Deleted, 1))),
+        // The fourth client is woken at the same tick, but by the third one's session.
+        (
+            "zookeeper-lock?clients=4&session=4s&think=0ms&crash=c1@500ms&crash=c3@500ms&until=9s",
+            Some((SessionExpired, 1)),
+        ),
+        // Both waiters have subscribed.
+        ("redis-lock-redisson", Some((Released, 2))),
+        // Redis publishes no expiry.
+        ("redis-lock-redisson?crash=c1@500ms", None),
+    ] {
+        let run = crate::catalogue::run(&format!("1/{link}"));
+        let mut ends = run.scenes().filter_map(|scene| queue(&scene.panels).ended.clone());
+        let first = ends.by_ref().find(|ended| ended.node == NodeId(0));
+        let woken = ends.take_while(|ended| ended.node == NodeId(0)).last().or(first);
+        assert_eq!(woken.map(|ended| (ended.how, ended.woken.len())), expected, "{link}");
+    }
+}
+
+fn results(player: &Player, language: Language) -> Vec<String> {
+    let mut stage = Stage::of(&player.run, SIZES[0], language);
+    frame(&player.run, &mut stage, player.now);
+    stage.results()
+}
+
+#[test]
+fn a_crashed_holders_headline_is_its_crash_and_then_its_expired_session() {
+    let mut player = Player::open(KNOWN, "1/zookeeper-lock-sandbox");
+    player.press("Queue a client").watch(6.0).press("Crash the holder").watch(0.5);
+    assert_eq!(results(&player, Language::English), ["Client 1 has crashed, and still holds the lock"]);
+
+    player.watch(20.0);
+    assert_eq!(results(&player, Language::English), ["1 woken when Client 1's session expired"]);
+    assert_eq!(results(&player, Language::SimplifiedChinese), ["唤醒 1 个（客户端 1 的会话过期）"]);
+}
+
+#[test]
+fn a_crowds_refusals_are_not_announced() {
+    let mut player = Player::open(KNOWN, "1/redis-lock-sandbox");
+    player.press("Add a client").watch(6.0);
+    assert!(queue(&player.scene().panels).waiters.iter().any(|waiter| waiter.refusals > 0), "{player}");
+    assert_eq!(results(&player, Language::English), ["Client 1 holds the lock"]);
 }

@@ -27,6 +27,7 @@ mod registry;
 mod replica_cards;
 mod resting;
 mod resting_frame;
+mod ring;
 mod run_length;
 mod shop;
 mod side_by_side;

@@ -3,11 +3,12 @@
 use super::live::{SIZES, frame, sandboxes};
 use crate::catalogue::{KNOWN, run};
 use faultline_figure::ShownRun;
-use faultline_figure::live::{Grade, Observer, Outcome};
+use faultline_figure::live::{Grade, Observer, Outcome, Pace};
 use faultline_figure::outline::RowKind;
 use faultline_figure::ownership::Colour;
+use faultline_picture::live::figure::{Animation, Figure};
 use faultline_picture::live::{Key, Sprite, Stage};
-use faultline_sim::time::Span;
+use faultline_sim::time::{Instant, Span};
 use faultline_testkit::Player;
 use faultline_text::Language;
 use std::collections::{BTreeMap, BTreeSet};
@@ -271,5 +272,45 @@ fn no_text_changes_between_two_events() {
                 assert_eq!(texts(one), texts(other), "{link} {event}");
             }
         }
+    }
+}
+
+/// The left and the right edge of each rectangle in some SVG.
+fn spans(svg: &str) -> Vec<(f64, f64)> {
+    let number = |rect: &str, name: &str| -> f64 {
+        let value = rect.split_once(&format!(" {name}=\"")).and_then(|(_, rest)| rest.split_once('"'));
+        value.map_or(0.0, |(value, _)| value.parse().unwrap())
+    };
+    let rects = svg.split("<rect").skip(1).filter_map(|rest| Some(rest.split_once('>')?.0));
+    rects.map(|rect| (number(rect, "x"), number(rect, "x") + number(rect, "width"))).collect()
+}
+
+#[test]
+fn the_edge_of_a_phone_cuts_no_padlock() {
+    let mut player = Player::open(KNOWN, "1/redis-lock-sandbox");
+    player.press("Add a client").watch(2.0);
+    for size in SIZES {
+        let sprites = frame(&player.run, &mut Stage::of(&player.run, size, Language::English), player.now);
+        let holder = node(&sprites, &player.run, "c1");
+        assert!(holder.svg.contains("shackle"), "{player}");
+        assert!(spans(&holder.svg).iter().all(|(left, _)| holder.at.x + left >= 0.0), "{size:?}");
+    }
+}
+
+#[test]
+fn a_gif_has_the_whole_of_a_status_that_is_wider_than_its_client() {
+    let run = run("1/redis-lock-pause?figure.hide=m&figure.controls=");
+    let pace = Pace::of(&run);
+    let figure = Figure::of(&run, &pace, Language::English, 800.0);
+    let position = pace.position_of(Instant::START + Span::seconds(35));
+    let sheet =
+        Animation::of(&figure, &[position, pace.position_of(Instant::START + Span::micros(41_003_000))]).into_sheet();
+
+    let cell = sheet.svg.split("<svg x=").find(|cell| cell.contains("still thinks")).expect("a false belief");
+    let view_box = cell.split_once("viewBox=\"").unwrap().1.split_once('"').unwrap().0;
+    let numbers: Vec<f64> = view_box.split(' ').map(|number| number.parse().unwrap()).collect();
+    let zoom = cell.split_once("scale(").map_or(1.0, |(_, rest)| rest.split_once(')').unwrap().0.parse().unwrap());
+    for (left, right) in spans(cell.split_once("</svg>").unwrap().0) {
+        assert!(numbers[0] <= left * zoom && right * zoom <= numbers[0] + numbers[2], "{left}–{right} in {view_box}");
     }
 }

@@ -404,8 +404,8 @@ fn set(scenario: &mut Scenario, setting: &str) -> Result<(), String> {
         let known = scenario.protocol.parameters().iter().map(|parameter| parameter.key).collect::<Vec<_>>().join(", ");
         return Err(format!("unknown parameter “{key}” of {}; expected one of: {known}", scenario.protocol.id()));
     };
-    let value = faultline_scenario::settings::parse(scenario.protocol, parameter, value)
-        .map_err(|error| error.en.to_string())?;
+    let value =
+        faultline_scenario::settings::parse(scenario, parameter, value).map_err(|error| error.en.to_string())?;
     scenario.set(parameter.key, value);
     Ok(())
 }

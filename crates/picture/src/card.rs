@@ -209,10 +209,12 @@ pub(crate) fn client(text: &mut String, colour: Option<Colour>, posture: Posture
 }
 
 /// On the disc of a client that thinks it holds a lock, rightly or not.
-pub(crate) fn worn_padlock(text: &mut String, colour: Option<Colour>, is_held: bool) {
+pub(crate) fn worn_padlock(text: &mut String, colour: Option<Colour>, is_held: bool, left_edge: f64) {
     const RADIUS_PX: f64 = 11.0;
     let colour = colour.filter(|_| is_held);
-    let centre = Point { x: -CLIENT_RADIUS_PX + 1.0, y: 0.6 * CLIENT_RADIUS_PX - 1.0 };
+    // It moves in where the picture's edge would cut it.
+    let x = (-CLIENT_RADIUS_PX + 1.0).max(left_edge + RADIUS_PX + 1.0);
+    let centre = Point { x, y: 0.6 * CLIENT_RADIUS_PX - 1.0 };
     let class = if is_held { stroked("hollow", colour) } else { "hollow doubted".to_owned() };
     svg::rect(text, &class, Area::around(centre, (2.0 * RADIUS_PX, 2.0 * RADIUS_PX)), RADIUS_PX);
     padlock(text, centre.pair(), [&filled("mark", colour), &stroked("shackle", colour)]);

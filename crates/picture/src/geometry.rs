@@ -71,6 +71,15 @@ impl Area {
         Area::around(self.middle(), (self.width + 2.0 * margin, self.height + 2.0 * margin))
     }
 
+    /// The least area that has both.
+    pub(crate) fn with(self, other: &Area) -> Area {
+        let x = self.x.min(other.x);
+        let y = self.y.min(other.y);
+        let right = (self.x + self.width).max(other.x + other.width);
+        let bottom = (self.y + self.height).max(other.y + other.height);
+        Area { x, y, width: right - x, height: bottom - y }
+    }
+
     pub(crate) fn has(&self, Point { x, y }: Point) -> bool {
         (self.x..=self.x + self.width).contains(&x) && (self.y..=self.y + self.height).contains(&y)
     }

@@ -2,6 +2,7 @@
 //! implementation erases it to [`Protocol`], as a [`Role`](faultline_sim::role::Role) is erased to a `Node`.
 
 use super::card::{Card, MessageLabel};
+use super::parameter::SandboxRange;
 use super::placement::Hashing;
 use super::protocol::{BeginsCharting, ShownBy};
 use super::setting::Settings;
@@ -42,6 +43,7 @@ pub trait Definition: Sync {
     const KEY_TIMEOUTS: &'static [&'static str] = &[];
     const TIMEOUT_TIMERS: &'static [&'static str] = crate::protocol::TIMEOUT_TIMERS;
     const NATURAL_LIMITS: &'static [&'static str] = &[];
+    const SANDBOX_RANGES: &'static [SandboxRange] = &[];
     /// The scenarios.
     const SCENARIOS: &'static [ScenarioSpec];
     const ANNOTATIONS: AnnotationTable = &[];
@@ -148,7 +150,10 @@ impl<D: Definition> Protocol for D {
         D::Settings::PARAMETERS
     }
     fn conflict(&self, values: &Values) -> Option<Text> {
-        D::conflict(&D::Settings::of(values))
+        SandboxRange::conflict(D::SANDBOX_RANGES, values).or_else(|| D::conflict(&D::Settings::of(values)))
+    }
+    fn sandbox_ranges(&self) -> &'static [SandboxRange] {
+        D::SANDBOX_RANGES
     }
     fn applies(&self, values: &Values, key: &str) -> bool {
         D::applies(&D::Settings::of(values), key)

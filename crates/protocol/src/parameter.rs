@@ -6,6 +6,7 @@ use faultline_sim::time::Span;
 use faultline_text::Text;
 use faultline_text::say;
 use std::fmt;
+use std::ops::RangeInclusive;
 
 /// The schema of one parameter.
 pub struct Parameter {
@@ -115,30 +116,72 @@ impl Parameter {
 
     /// Parses a value in link syntax.
     pub fn parse(&self, text: &str) -> Result<Value, BadValue> {
-        let key = self.key;
-        match &self.kind {
-            ParameterKind::Number { minimum, maximum, .. } => match text.parse::<u32>() {
-                Ok(number) if (*minimum..=*maximum).contains(&number) => Ok(Value::Number(number)),
-                _ => Err(BadValue(say!(
-                    "{key} must be an integer from {minimum} to {maximum}",
-                    "{key} 必须是 {minimum} 到 {maximum} 的整数"
-                ))),
-            },
-            ParameterKind::Time { minimum, maximum, .. } => match text.parse::<Span>() {
-                Ok(span) if (*minimum..=*maximum).contains(&span) => Ok(Value::Time(span)),
-                _ => Err(BadValue(say!(
-                    "{key} must be a duration from {minimum} to {maximum}, such as 250us, 12ms or 1.5s",
-                    "{key} 必须是 {minimum} 到 {maximum} 的时长，例如 250us、12ms、1.5s"
-                ))),
-            },
-            ParameterKind::Choice(choices) => match choices.iter().find(|choice| choice.key == text) {
-                Some(choice) => Ok(Value::Choice(choice.key)),
-                None => {
-                    let words = choices.iter().map(|choice| choice.key).collect::<Vec<_>>().join(", ");
-                    Err(BadValue(say!("{key} must be one of: {words}", "{key} 只能取：{words}")))
-                }
-            },
+        let value = match self.kind {
+            ParameterKind::Number { minimum, maximum, .. } => {
+                text.parse().ok().filter(|number| (minimum..=maximum).contains(number)).map(Value::Number)
+            }
+            ParameterKind::Time { minimum, maximum, .. } => {
+                text.parse().ok().filter(|span| (minimum..=maximum).contains(span)).map(Value::Time)
+            }
+            ParameterKind::Choice(choices) => {
+                choices.iter().find(|choice| choice.key == text).map(|choice| Value::Choice(choice.key))
+            }
+        };
+        value.ok_or_else(|| BadValue(self.kind.rule(self.key)))
+    }
+}
+
+impl ParameterKind {
+    /// Says which values a key can have.
+    fn rule(self, key: &str) -> Text {
+        match self {
+            ParameterKind::Number { minimum, maximum, .. } => say!(
+                "{key} must be an integer from {minimum} to {maximum}",
+                "{key} 必须是 {minimum} 到 {maximum} 的整数"
+            ),
+            ParameterKind::Time { minimum, maximum, .. } => say!(
+                "{key} must be a duration from {minimum} to {maximum}, such as 250us, 12ms or 1.5s",
+                "{key} 必须是 {minimum} 到 {maximum} 的时长，例如 250us、12ms、1.5s"
+            ),
+            ParameterKind::Choice(choices) => {
+                let words = choices.iter().map(|choice| choice.key).collect::<Vec<_>>().join(", ");
+                say!("{key} must be one of: {words}", "{key} 只能取：{words}")
+            }
         }
+    }
+}
+
+/// The narrower range that a parameter has in a sandbox.
+pub struct SandboxRange {
+    pub key: &'static str,
+    pub values: RangeInclusive<Value>,
+}
+
+impl SandboxRange {
+    pub const fn numbers(key: &'static str, range: RangeInclusive<u32>) -> SandboxRange {
+        SandboxRange { key, values: Value::Number(*range.start())..=Value::Number(*range.end()) }
+    }
+
+    pub const fn times(key: &'static str, range: RangeInclusive<Span>) -> SandboxRange {
+        SandboxRange { key, values: Value::Time(*range.start())..=Value::Time(*range.end()) }
+    }
+
+    /// Says which values it has.
+    pub fn rule(&self) -> Text {
+        let key = self.key;
+        let minimum = self.values.start();
+        let maximum = self.values.end();
+        say!(
+            "In a sandbox, {key} must be from {minimum} to {maximum}",
+            "沙盒中 {key} 的取值范围是 {minimum} 到 {maximum}"
+        )
+    }
+
+    /// The rule of the first of these ranges that a sandbox's values break.
+    pub(crate) fn conflict(ranges: &[SandboxRange], values: &Values) -> Option<Text> {
+        let is_broken =
+            |range: &&SandboxRange| values.get(range.key).is_some_and(|value| !range.values.contains(&value));
+        ranges.iter().filter(|_| values.is_sandbox()).find(is_broken).map(SandboxRange::rule)
     }
 }
 

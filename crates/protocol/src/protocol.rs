@@ -5,7 +5,7 @@ mod event_context;
 use super::assumptions::Assumptions;
 use super::card::{Card, MessageLabel};
 use super::entry::ScenarioSpec;
-use super::parameter::{Parameter, Values};
+use super::parameter::{Parameter, SandboxRange, Values};
 use super::placement::Hashing;
 use super::source::Source;
 use crate::annotation::AnnotationTable;
@@ -220,6 +220,10 @@ pub trait Protocol: Sync {
     /// Formats a subject for display. Links use the plain number.
     fn number(&self, subject: Subject) -> String {
         subject.0.to_string()
+    }
+    /// The parameters whose range is narrower in a sandbox. A value outside it is a [conflict](Protocol::conflict).
+    fn sandbox_ranges(&self) -> &'static [SandboxRange] {
+        &[]
     }
     /// An error message if these values are incompatible.
     fn conflict(&self, _values: &Values) -> Option<Text> {

@@ -2,7 +2,7 @@
 
 use crate::Scenario;
 use crate::words::span;
-use faultline_protocol::parameter::BadValue;
+use faultline_protocol::parameter::{BadValue, SandboxRange};
 use faultline_protocol::{Parameter, ParameterKind, Protocol, Value};
 use faultline_sim::time::{Span, TIME_MAX_MICROS};
 use faultline_text::{Text, say};
@@ -36,11 +36,32 @@ pub fn non_default(scenario: &Scenario) -> Option<Text> {
 }
 
 /// Parses a parameter's value. If it is too large for the simulator rather than for the product, the error says so.
-pub fn parse(protocol: &dyn Protocol, parameter: &Parameter, text: &str) -> Result<Value, Text> {
-    parameter.parse(text).map_err(|BadValue(bad)| match why_limited(protocol, parameter, text) {
-        Some(why) => say!("{bad}. {why}", "{bad:#}。{why:#}"),
-        None => bad,
+pub fn parse(scenario: &Scenario, parameter: &Parameter, text: &str) -> Result<Value, Text> {
+    parameter.parse(text).map_err(|BadValue(bad)| {
+        let rule = sandbox_range(scenario, parameter).map_or(bad, SandboxRange::rule);
+        match why_limited(scenario.protocol, parameter, text) {
+            Some(why) => say!("{rule}. {why}", "{rule:#}。{why:#}"),
+            None => rule,
+        }
     })
+}
+
+/// A parameter's kind, with the range that it has in this scenario.
+pub fn kind_in(scenario: &Scenario, parameter: &Parameter) -> ParameterKind {
+    let ends = sandbox_range(scenario, parameter).map(|range| (*range.values.start(), *range.values.end()));
+    match (parameter.kind, ends) {
+        (ParameterKind::Number { default, .. }, Some((Value::Number(minimum), Value::Number(maximum)))) => {
+            ParameterKind::Number { minimum, maximum, default }
+        }
+        (ParameterKind::Time { default, .. }, Some((Value::Time(minimum), Value::Time(maximum)))) => {
+            ParameterKind::Time { minimum, maximum, default }
+        }
+        (kind, _) => kind,
+    }
+}
+
+fn sandbox_range(scenario: &Scenario, parameter: &Parameter) -> Option<&'static SandboxRange> {
+    scenario.protocol.sandbox_ranges().iter().find(|range| scenario.values.is_sandbox() && range.key == parameter.key)
 }
 
 /// Why a value above the parameter's range is refused, as a sentence without a full stop.

@@ -184,10 +184,19 @@ pub struct ConservedSum {
 pub struct HashRing {
     pub title: Text,
     pub owners: Vec<Owner>,
-    /// Whether a node has joined or left.
-    pub changed: bool,
+    /// The latest, if there has been one.
+    pub change: Option<RingChange>,
     /// The run's seed, on which the owners' addresses may depend.
     pub seed: u64,
+}
+
+/// Why a ring's members have changed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum RingChange {
+    /// A node has joined or left.
+    Registration,
+    /// A node was marked down, or up again.
+    Health,
 }
 
 /// A node that can own keys.
@@ -201,6 +210,16 @@ pub struct Owner {
     pub weight: u32,
     /// It has reached its load bound, so its keys spill over to the next node.
     pub full: bool,
+    /// It stays available, and keeps its keys, until the ring's keeper finds out.
+    pub outage: Option<OwnerOutage>,
+}
+
+/// An owner's crash or pause, while it lasts.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct OwnerOutage {
+    pub is_pause: bool,
+    /// Whether it began after the last membership change.
+    pub is_after_change: bool,
 }
 
 /// The load on several nodes.
@@ -243,21 +262,32 @@ pub struct Queue {
     pub grants: Vec<ServerGrant>,
     /// The latest writes that reached the resource, oldest first.
     pub writes: Vec<ResourceWrite>,
-    /// The latest release, if it has woken anybody, until another client asks for the lock.
-    pub release: Option<Release>,
+    /// The end of the latest hold, if it has woken anybody, until another client asks for the lock.
+    pub ended: Option<EndedHold>,
 }
 
 /// The end of a hold, and the waiters that were notified of it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Release {
+pub struct EndedHold {
     pub node: NodeId,
+    pub how: HoldEnd,
     pub woken: Vec<NodeId>,
+}
+
+/// What has ended a hold.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum HoldEnd {
+    /// By its holder.
+    Released,
+    SessionExpired,
+    /// By another client, or by an operator.
+    Deleted,
 }
 
 impl Queue {
     /// A queue without stale holders, grants or writes.
     pub fn of(title: Text, lock: LockState, waiters: Vec<Waiter>) -> Queue {
-        Queue { title, lock, stale_holders: Vec::new(), waiters, grants: Vec::new(), writes: Vec::new(), release: None }
+        Queue { title, lock, stale_holders: Vec::new(), waiters, grants: Vec::new(), writes: Vec::new(), ended: None }
     }
 }
 

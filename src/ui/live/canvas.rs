@@ -1,5 +1,6 @@
 //! The picture in the DOM: one SVG group for each sprite, which is rewritten or moved only if it differs from the last frame.
 
+use super::announcer::Announcer;
 use crate::ui::context::AppContext;
 use crate::ui::environment;
 use crate::ui::faults::targets::FLOW_ID;
@@ -28,6 +29,7 @@ const CROWD: usize = 100;
 pub(super) struct Canvas {
     svg: NodeRef,
     layer: NodeRef,
+    announcer: Announcer,
     size: (f64, f64),
     /// The height that a composed figure has asked for, and for what.
     fitted: Option<(Fit, f64)>,
@@ -79,7 +81,12 @@ impl Canvas {
     /// `line` is the partition that is being drawn.
     pub fn view(&self, line: Option<[Point; 2]>) -> Html {
         let line = line.map(|[from, to]| ["M", &[from.x, from.y, to.x, to.y].map(written).join(" ")].concat());
-        html! { <svg ref={&self.svg} class="paper"><g ref={&self.layer} /><path class="barrier one-way" d={line} /></svg> }
+        html! {
+            <>
+                <svg ref={&self.svg} class="paper"><g ref={&self.layer} /><path class="barrier one-way" d={line} /></svg>
+                { self.announcer.view() }
+            </>
+        }
     }
 
     pub fn container(&self) -> Option<Element> {
@@ -158,6 +165,7 @@ impl Canvas {
             let shot = staged.stage.shot(run, scene, moment);
             staged.shot = Some((scene.clone(), shot));
             self.is_new_shot = true;
+            self.announcer.follow(staged.stage.results());
 
             // A hidden node that comes back may need another zoom.
             let view_box = staged.stage.view_box();

@@ -12,6 +12,7 @@
 //!
 //! A button is enabled if its operation has an effect on a copy of the simulator.
 
+mod announcer;
 mod bookmark;
 mod canvas;
 mod commentary;

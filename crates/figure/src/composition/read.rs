@@ -212,7 +212,7 @@ impl<'a> Reader<'a> {
         let parameter = self.parameter(key, key.str()?)?;
         let values = entry.with_keys(&["name", "set", "values"])?.needed("values")?.each(|item| {
             let word = item.get("value").unwrap_or(item);
-            Ok((item.get("name").map(Entry::text).transpose()?, value(word, parameter, word.str()?)?))
+            Ok((item.get("name").map(Entry::text).transpose()?, value(self.scenario, word, parameter, word.str()?)?))
         })?;
         Ok((name, ControlKind::Setting(parameter.key, values)))
     }
@@ -270,7 +270,7 @@ impl<'a> Reader<'a> {
         for pair in entry.str()?.split('&').filter(|pair| !pair.is_empty()) {
             let (key, text) = pair.split_once('=').unwrap_or((pair, ""));
             let parameter = self.parameter(entry, key)?;
-            settings.push((parameter.key, value(entry, parameter, text)?));
+            settings.push((parameter.key, value(self.scenario, entry, parameter, text)?));
         }
         Ok(settings)
     }
@@ -377,8 +377,8 @@ impl<'a> Reader<'a> {
     }
 }
 
-fn value<'a>(entry: &'a Entry, parameter: &Parameter, text: &str) -> Read<'a, Value> {
-    parameter.parse(text).map_err(|bad| (entry, bad.0))
+fn value<'a>(scenario: &Scenario, entry: &'a Entry, parameter: &Parameter, text: &str) -> Read<'a, Value> {
+    faultline_scenario::settings::parse(scenario, parameter, text).map_err(|bad| (entry, bad))
 }
 
 fn unknown(word: &str, what: Text, known: &[&str]) -> Text {

@@ -99,6 +99,10 @@ impl QueueStage {
         Layout { slots, detail: DETAIL, walls: Vec::new(), axis: None }
     }
 
+    pub fn line(&self) -> Option<&Line> {
+        self.latest.as_ref().map(|(line, _)| line)
+    }
+
     pub fn posture(&self, node: NodeId) -> Option<Posture> {
         let (line, _) = self.latest.as_ref()?;
         Some(line.places.iter().find(|place| place.node == Some(node))?.posture())

@@ -307,6 +307,11 @@ impl Stage {
         if let Subject::Ring(ring) = &mut self.subject { ring.look_up(key) } else { false }
     }
 
+    /// The results that the last shot has in words, for a screen reader. Each stays the same until there is news.
+    pub fn results(&self) -> Vec<String> {
+        self.subject.results().iter().map(|result| result.in_language(self.language).to_owned()).collect()
+    }
+
     /// The length of its unit in pixels.
     pub fn zoom(&self) -> f64 {
         self.zoom

@@ -159,7 +159,7 @@ impl NodePainter<'_> {
         }
 
         if let Some(is_held) = status.holds_lock {
-            card::worn_padlock(&mut self.svg, *colour, is_held);
+            card::worn_padlock(&mut self.svg, *colour, is_held, self.source.field.x - inputs.slot.centre.x);
         }
         if status.is_shown {
             self.status_above(inputs);
@@ -243,6 +243,7 @@ impl NodePainter<'_> {
 
     fn owner(&mut self, server: Server) {
         let mut canvas = Canvas::new(self.source.run, self.source.language);
+        // The ring is as its balancer last had it, and that may be down too.
         let colour = server.colour.filter(|_| self.badge.class != "fault");
         Server { colour, ..server }.draw(&mut canvas, Point::ORIGIN, DISC_PX);
         self.svg = canvas.svg;

@@ -15,6 +15,7 @@ use faultline_scenario::run::Scene;
 use faultline_sim::recorder::Status;
 use faultline_sim::show::HashRing;
 use faultline_sim::trace::{EventIndex, NodeId};
+use faultline_text::Text;
 
 const CARD: Shape =
     Shape::Card(Card { form: Form::Router, width: 96.0, height: Form::Router.height(0.0), columns: 1, queue_px: 0.0 });
@@ -28,11 +29,13 @@ pub(super) struct Ring {
     /// Of the nodes that are no servers.
     slots: Vec<Slot>,
     cache: Cache,
-    /// With what it was arranged for: the members, and the servers that have stopped.
-    sheet: Option<(HashRing, Vec<NodeId>, Sheet)>,
+    /// With what it was arranged for.
+    sheet: Option<(HashRing, Sheet)>,
     /// What the reader has typed, and the sprites that change only with that or with the sheet.
     typed: String,
     still: Option<Vec<Sprite>>,
+    /// What those sprites say.
+    pub results: Vec<Text>,
     /// The latest request since then, and its event.
     request: Option<(Lookup, EventIndex)>,
 }
@@ -87,32 +90,37 @@ impl Ring {
         let mut controls = run.composition().controls.iter();
         let typed = controls.find_map(|it| if let ControlKind::Key(key) = &it.kind { Some(key.clone()) } else { None });
         let typed = typed.unwrap_or_default();
-        Some(Ring { area, slots, cache: Cache::default(), sheet: None, typed, still: None, request: None })
+        Some(Ring {
+            area,
+            slots,
+            cache: Cache::default(),
+            sheet: None,
+            typed,
+            still: None,
+            results: Vec::new(),
+            request: None,
+        })
     }
 
     /// Whether it has room for all its servers at once.
     pub fn fits(&mut self, run: &ShownRun, scene: &Scene) -> bool {
         let Some(placed) = ring_in(scene).and_then(|ring| self.cache.place(run, ring)) else { return true };
-        let all: Vec<NodeId> = placed.ring.owners.iter().map(|owner| owner.node).collect();
-        Sheet::of(self.area, placed, &all).is_legible() && layout::are_apart(&self.slots)
+        Sheet::fits(self.area, placed) && layout::are_apart(&self.slots)
     }
 
     /// The nodes' places in a scene. While the balancer is down, they stay where they were.
     pub fn follow(&mut self, run: &ShownRun, scene: &Scene) -> Layout {
-        if let Some(ring) = ring_in(scene) {
-            let stopped: Vec<NodeId> =
-                ring.owners.iter().map(|it| it.node).filter(|it| has_stopped(scene, *it)).collect();
-            let is_known = self.sheet.as_ref().is_some_and(|(known, own, _)| known == ring && *own == stopped);
-            if !is_known && let Some(placed) = self.cache.place(run, ring) {
-                let sheet = Sheet::of(self.area, placed, &stopped);
-                self.sheet = Some((ring.clone(), stopped, sheet));
-                self.still = None;
-                self.request = None;
-            }
+        if let Some(ring) = ring_in(scene)
+            && self.sheet.as_ref().is_none_or(|(known, _)| known != ring)
+            && let Some(placed) = self.cache.place(run, ring)
+        {
+            self.sheet = Some((ring.clone(), Sheet::of(self.area, placed)));
+            self.still = None;
+            self.request = None;
         }
 
         let mut slots = self.slots.clone();
-        if let Some((ring, _, sheet)) = &self.sheet {
+        if let Some((ring, sheet)) = &self.sheet {
             for &(index, centre) in &sheet.discs {
                 slots[ring.owners[index].node.index()] = Slot { centre, shape: Shape::Owner };
             }
@@ -131,13 +139,13 @@ impl Ring {
     }
 
     pub fn server(&self, node: NodeId) -> Option<Server> {
-        let (ring, ..) = self.sheet.as_ref()?;
+        let (ring, _) = self.sheet.as_ref()?;
         Some(Server::of(ring, ring.owners.iter().position(|owner| owner.node == node)?))
     }
 
     pub fn draw(&mut self, source: &Source) -> Vec<Sprite> {
         let Source { run, scene, language, .. } = *source;
-        let Some((ring, _, sheet)) = self.sheet.as_ref().filter(|_| ring_in(scene).is_some()) else {
+        let Some((ring, sheet)) = self.sheet.as_ref().filter(|_| ring_in(scene).is_some()) else {
             return Vec::new();
         };
         let Some(placed) = self.cache.place(run, ring) else { return Vec::new() };
@@ -155,6 +163,7 @@ impl Ring {
                 let typed = Lookup::typed(run, ring, self.typed.trim());
                 let mut canvas = Canvas::new(run, language);
                 sheet.draw(&mut canvas, placed, typed.as_ref());
+                self.results = Sheet::results(&canvas, placed, typed.as_ref());
                 let description = Some(canvas.description.join(", ").into());
                 let mut sprites = vec![Sprite { description, ..Sprite::new(Key::Subject, Point::ORIGIN, &canvas.svg) }];
 

@@ -20,6 +20,7 @@ use faultline_figure::ShownRun;
 use faultline_protocol::card::Icon;
 use faultline_scenario::run::Scene;
 use faultline_sim::trace::NodeId;
+use faultline_text::Text;
 
 /// It brings a panel's smallest text to 12 px.
 const SCALE: f64 = 1.1;
@@ -125,6 +126,17 @@ impl Subject {
                 vec![backdrop(*area, &drawing.groups.concat(), &drawing.description)]
             }
         }
+    }
+
+    /// What its headline says, as it was last drawn.
+    pub fn results(&self) -> &[Text] {
+        let line = match self {
+            Subject::Ring(ring) => return &ring.results,
+            Subject::Queue(stage) => stage.line(),
+            Subject::Crowd(_, line) => line.as_ref(),
+            _ => None,
+        };
+        line.map_or(&[], |line| std::slice::from_ref(&line.result))
     }
 
     /// As it was last drawn.

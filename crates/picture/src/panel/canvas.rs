@@ -32,6 +32,13 @@ impl Headline {
     pub fn of(strong: Text, class: &'static str, rest: Text) -> Headline {
         Headline { strong, class, rest: [rest.clone(), rest] }
     }
+
+    /// In its long wording.
+    pub fn sentence(&self) -> Text {
+        let Headline { strong, rest: [rest, _], .. } = self;
+        let gap = if *strong == Text::NONE || *rest == Text::NONE { "" } else { " " };
+        say!("{strong}{gap}{rest}", "{strong:#}{rest:#}")
+    }
 }
 
 impl<'a> Canvas<'a> {

@@ -207,7 +207,7 @@ fn read_query(link: &mut Link, address: &Address, catalogue: Catalogue) -> Read<
 }
 
 fn set_parameter(scenario: &mut Scenario, parameter: &'static Parameter, value: InputSlice) -> Read<()> {
-    match crate::settings::parse(scenario.protocol, parameter, value.text()) {
+    match crate::settings::parse(scenario, parameter, value.text()) {
         Ok(read) => {
             scenario.values.set(parameter.key, read);
             Ok(())
@@ -330,13 +330,15 @@ fn read_sections(value: InputSlice) -> Read<Vec<String>> {
 fn read_protocols(value: InputSlice, catalogue: Catalogue) -> Read<Vec<&'static dyn Protocol>> {
     let mut protocols = Vec::new();
     for id in value.split_all(',') {
-        let known = catalogue.protocol(id.text()).filter(|_| protocols.len() < SECTIONS_MAX);
-        protocols.push(known.ok_or_else(|| {
+        if protocols.len() == SECTIONS_MAX {
+            return Err(id.bad(
+                say!("more than {SECTIONS_MAX} protocols", "协议超过 {SECTIONS_MAX} 个"),
+                Text::new("Remove the extra protocols", "请删除多余的部分"),
+            ));
+        }
+        protocols.push(catalogue.protocol(id.text()).ok_or_else(|| {
             let ids = listed(catalogue.protocols().map(|protocol| protocol.id()));
-            id.bad(
-                Text::new("unknown protocol, or too many protocols", "协议不存在或数量过多"),
-                say!("Expected one of: {ids}", "可选值：{ids:#}"),
-            )
+            id.bad(Text::new("unknown protocol", "协议不存在"), say!("Expected one of: {ids}", "可选值：{ids:#}"))
         })?);
     }
     Ok(protocols)

@@ -3,7 +3,7 @@
 use crate::{Outage, OutageKind};
 use faultline_link::parsing::{InputSlice, Read, listed};
 use faultline_protocol::{Parameter, Value};
-use faultline_scenario::Scenario;
+use faultline_scenario::{Scenario, settings};
 use faultline_sim::time::Span;
 use faultline_text::{Text, say};
 use serde::{Deserialize, Serialize};
@@ -73,11 +73,11 @@ impl Dimension {
         self.key() == other.key() || matches!((self, other), (Dimension::Outage(_), Dimension::Outage(_)))
     }
 
-    fn point(self, slice: InputSlice) -> Read<Point> {
+    fn point(self, scenario: &Scenario, slice: InputSlice) -> Read<Point> {
         match self {
-            Dimension::Parameter(parameter) => match parameter.parse(slice.text()) {
+            Dimension::Parameter(parameter) => match settings::parse(scenario, parameter, slice.text()) {
                 Ok(value) => Ok(Point::Parameter(parameter.key, value)),
-                Err(bad) => Err(slice.bad(bad.0, Text::new("Change this value", "请修改这个值"))),
+                Err(bad) => Err(slice.bad(bad, Text::new("Change this value", "请修改这个值"))),
             },
             Dimension::Outage(kind) => Ok(Point::Outage(Outage { kind, longest: slice.time::<Span>()? })),
         }
@@ -110,7 +110,7 @@ impl Axis {
             return Err(InputSlice::of(&self.key).bad(what, Text::new("Separate them with commas", "请用逗号分隔")));
         }
 
-        let points = values.map(|value| dimension.point(InputSlice::of(&value.replace(' ', ""))));
+        let points = values.map(|value| dimension.point(scenario, InputSlice::of(&value.replace(' ', ""))));
         Ok((dimension, points.collect::<Read<_>>()?))
     }
 }

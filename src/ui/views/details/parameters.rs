@@ -7,7 +7,7 @@ use crate::ui::views::{ViewContext, ViewProps};
 use faultline_protocol::parameter::Choice;
 use faultline_protocol::{Parameter, ParameterKind, Value};
 use faultline_scenario::Scenario;
-use faultline_scenario::settings::why_limited;
+use faultline_scenario::settings::{kind_in, why_limited};
 use faultline_scenario::words::span;
 use faultline_sim::time::Span;
 use faultline_state::edit::why_disabled;
@@ -91,6 +91,7 @@ fn parameter_field(ctx: &ViewContext, draft_state: &DraftHandle, parameter: &'st
     let default = parameter.default();
     let apply = dispatcher.clone();
     let protocol = ctx.run.scenario.protocol;
+    let kind = kind_in(&ctx.run.scenario, parameter);
     let input = field(
         draft_state,
         parameter.key,
@@ -102,7 +103,7 @@ fn parameter_field(ctx: &ViewContext, draft_state: &DraftHandle, parameter: &'st
                     apply.emit(Action::Change(ScenarioEdit::Set(parameter.key, value)));
                     None
                 }
-                Err(_) => Some(match (expected(parameter), why_limited(protocol, parameter, &text)) {
+                Err(_) => Some(match (expected(kind), why_limited(protocol, parameter, &text)) {
                     (expected, Some(why)) => say!("{expected} {why}.", "{expected:#}{why:#}。"),
                     (expected, None) => expected,
                 }),
@@ -128,7 +129,7 @@ fn parameter_field(ctx: &ViewContext, draft_state: &DraftHandle, parameter: &'st
             }
         }
     };
-    let range = match &parameter.kind {
+    let range = match &kind {
         ParameterKind::Number { minimum, maximum, .. } => {
             Some(say!("{minimum} to {maximum}", "{minimum} 到 {maximum}"))
         }
@@ -197,8 +198,8 @@ fn slider(ctx: &ViewContext, parameter: &'static Parameter, now: Value) -> Optio
 }
 
 /// The error message that describes a parameter's valid values.
-fn expected(parameter: &Parameter) -> Text {
-    match &parameter.kind {
+fn expected(kind: ParameterKind) -> Text {
+    match &kind {
         ParameterKind::Time { minimum, maximum, .. } => expected_duration(*minimum, *maximum),
         ParameterKind::Number { minimum, maximum, .. } => {
             say!("Enter an integer from {minimum} to {maximum}.", "请填写 {minimum} 到 {maximum} 的整数。")

@@ -18,7 +18,7 @@ use faultline_picture::panel::ring::{Circle, Placed};
 use faultline_protocol::placement::{Hashing, Keys, Placement, Points};
 use faultline_protocol::{Value, Values};
 use faultline_scenario::replay::Replay;
-use faultline_sim::show::{HashRing, Panel};
+use faultline_sim::show::{HashRing, Panel, RingChange};
 use faultline_sim::trace::EventIndex;
 use faultline_state::{Action, ScenarioEdit};
 use faultline_text::Text;
@@ -142,7 +142,7 @@ fn with_preview(ring: &HashRing, previewed: Option<u16>) -> HashRing {
             owner.was_available = owner.available;
         }
         ring.owners[index].available = !ring.owners[index].available;
-        ring.changed = true;
+        ring.change = Some(RingChange::Registration);
     }
     ring
 }

@@ -170,7 +170,13 @@ fn extent(sprite: &Sprite, stage: &Stage) -> Area {
     let body = sprite.bounds.map(|bounds| Area::around(bounds.middle() - sprite.at, (bounds.width, bounds.height)));
     match (sprite.key, body) {
         (Key::Message(_), Some(body)) => body.grown(2.0),
-        (Key::Node(node), Some(_)) => stage.layout.slots[node.index()].shape.extent().grown(OVERHANG_PX),
+        (Key::Node(node), Some(_)) => {
+            // A client's status may be much wider than its place.
+            let drawn = stage.nodes.iter().filter(|drawn| drawn.sprite.key == sprite.key);
+            let labels = drawn.flat_map(|drawn| &drawn.obstacles).map(|area| area.moved(Point::ORIGIN - sprite.at));
+            let usual = stage.layout.slots[node.index()].shape.extent().grown(OVERHANG_PX);
+            labels.fold(usual, |all, label| all.with(&label.grown(2.0)))
+        }
         (Key::Queued(..), _) => Area::around(Point::ORIGIN, (20.0, 20.0)),
         (Key::Queue(node), _) => stage.layout.slots[node.index()].shape.extent().grown(2.0),
         (Key::TimeLeft(_), _) => COUNTDOWN,

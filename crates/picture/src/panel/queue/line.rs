@@ -9,16 +9,19 @@ use faultline_protocol::card::{Icon, literal};
 use faultline_scenario::run::Scene;
 use faultline_sim::payload::Subject;
 use faultline_sim::recorder::Status;
-use faultline_sim::show::{Holder, Lease, LockState, Queue, Release, Row, Waiter, WaitsOn};
+use faultline_sim::show::{EndedHold, HoldEnd, Holder, Lease, LockState, Queue, Row, Waiter, WaitsOn};
 use faultline_sim::trace::NodeId;
 use faultline_text::{Text, say};
 
 const HOLDS: Text = Text::new("holds the lock", "持有锁");
+const DELETED: Text = Text::new("deleted", "已删除");
 const WAITING: Text = Text::new("waiting", "等待中");
 
 pub(crate) struct Line {
     pub places: Vec<Place>,
     pub headline: Headline,
+    /// For a screen reader: the headline, unless that counts refusals and so changes with every poll.
+    pub result: Text,
 }
 
 #[derive(Clone, Copy, PartialEq)]
@@ -77,7 +80,7 @@ impl Place {
     pub(super) fn brief(&self) -> [Text; 2] {
         let usual = match self.role {
             Role::Holder => [HOLDS, Text::new("holder", "持有锁")],
-            Role::Former => [Text::new("released", "已释放"), Text::new("released", "已释放")],
+            Role::Former => [self.entry.clone().unwrap_or(DELETED), self.entry.clone().unwrap_or(DELETED)],
             _ => [WAITING, WAITING],
         };
         self.state.as_ref().map_or(usual, |(words, _)| words.clone())
@@ -98,7 +101,10 @@ impl Line {
         let clients = nodes.filter(|(card, _)| card.icon == Icon::Client).map(|(_, node)| node).collect();
         let reader = Reader { run, queue, scene, clients, is_ordered: kind == Kind::Queue };
         let places = reader.places();
-        Line { headline: reader.headline(&places), places }
+        let news = reader.news();
+        let standing = reader.standing(&places);
+        let result = news.as_ref().unwrap_or(&standing).sentence();
+        Line { headline: news.or_else(|| reader.refusals()).unwrap_or(standing), result, places }
     }
 
     pub(super) fn of_row(row: &Row) -> Line {
@@ -111,7 +117,8 @@ impl Line {
         };
         let holder = row.locked_by.map(|order| place(order, Role::Holder));
         let places = holder.into_iter().chain(row.waiting.iter().map(|order| place(*order, Role::Waiter))).collect();
-        Line { places, headline: Headline::of(Text::NONE, "", Text::new("The lock is free", "锁空闲")) }
+        let headline = Headline::of(Text::NONE, "", Text::new("The lock is free", "锁空闲"));
+        Line { places, headline, result: Text::NONE }
     }
 
     /// A hidden client that is in the queue keeps its entry.
@@ -132,7 +139,7 @@ impl Line {
 impl Reader<'_> {
     fn place(&self, node: NodeId, role: Role) -> Place {
         let colour = self.clients.iter().position(|client| *client == node).filter(|_| self.clients.len() > 1);
-        let is_woken = self.release().is_some_and(|release| release.woken.contains(&node));
+        let is_woken = self.ended().is_some_and(|ended| ended.woken.contains(&node));
         Place {
             node: Some(node),
             is_woken,
@@ -140,9 +147,13 @@ impl Reader<'_> {
         }
     }
 
-    /// A client that has lost the lock without knowing matters more than who was woken.
-    fn release(&self) -> Option<&Release> {
-        self.queue.release.as_ref().filter(|_| self.queue.stale_holders.is_empty())
+    /// A client that has lost the lock without knowing, or has crashed with it, matters more than who was woken.
+    fn ended(&self) -> Option<&EndedHold> {
+        self.queue.ended.as_ref().filter(|_| self.queue.stale_holders.is_empty() && self.crashed_holder().is_none())
+    }
+
+    fn crashed_holder(&self) -> Option<NodeId> {
+        self.holder().map(|holder| holder.node).filter(|node| self.is_down(*node))
     }
 
     fn is_down(&self, node: NodeId) -> bool {
@@ -155,11 +166,9 @@ impl Reader<'_> {
 
     fn places(&self) -> Vec<Place> {
         let mut places = Vec::new();
-        if let Some(release) = self.queue.release.as_ref().filter(|_| self.is_ordered) {
-            places
-                .push(Place {
-                    entry: Some(Text::new("deleted", "已删除")), ..self.place(release.node, Role::Former)
-                });
+        if let Some(ended) = self.queue.ended.as_ref().filter(|_| self.is_ordered) {
+            let entry = if ended.how == HoldEnd::SessionExpired { Text::new("expired", "已过期") } else { DELETED };
+            places.push(Place { entry: Some(entry), ..self.place(ended.node, Role::Former) });
         }
         for stale in &self.queue.stale_holders {
             if places.iter().all(|place| place.node != Some(stale.node)) {
@@ -238,11 +247,18 @@ impl Reader<'_> {
         }
     }
 
-    fn headline(&self, places: &[Place]) -> Headline {
-        let plain = |text| Headline::of(Text::NONE, "", text);
+    /// What has just happened to the lock.
+    fn news(&self) -> Option<Headline> {
         if let Some(stale) = self.queue.stale_holders.first() {
             let rest = Text::new("has lost the lock without knowing", "已失去锁却不知情");
-            return Headline::of(self.run.topology.display_name(stale.node), "wrong", rest);
+            return Some(Headline::of(self.run.topology.display_name(stale.node), "wrong", rest));
+        }
+        if let Some(holder) = self.crashed_holder() {
+            let rest = [
+                Text::new("has crashed, and still holds the lock", "已宕机，仍持有锁"),
+                Text::new("crashed with the lock", "已宕机，仍持有锁"),
+            ];
+            return Some(Headline { strong: self.run.topology.display_name(holder), class: "", rest });
         }
         if let Some(holder) = self.holder().filter(|holder| holder.overtaken > 0 && !self.is_ordered) {
             let count = holder.overtaken;
@@ -251,34 +267,59 @@ impl Reader<'_> {
                 say!("overtook {count} {waiters} who came earlier", "比 {count} 个先来的客户端更早拿到锁"),
                 say!("overtook {count} {waiters}", "插到 {count} 个等待者前面"),
             ];
-            return Headline { strong: self.run.topology.display_name(holder.node), class: "", rest };
-        }
-        if let Some(count) = self.release().map(|release| release.woken.len()) {
-            let class = if count == 1 {
-                "good"
-            } else if self.is_ordered {
-                "wrong"
-            } else {
-                ""
-            };
-            let rest = Text::new("by one release", "（一次释放）");
-            return Headline::of(say!("{count} woken", "唤醒 {count} 个"), class, rest);
+            return Some(Headline { strong: self.run.topology.display_name(holder.node), class: "", rest });
         }
 
+        let ended = self.ended()?;
+        let count = ended.woken.len();
+        let class = if count == 1 {
+            "good"
+        } else if self.is_ordered {
+            "wrong"
+        } else {
+            ""
+        };
+        Some(Headline { strong: say!("{count} woken", "唤醒 {count} 个"), class, rest: self.cause(ended) })
+    }
+
+    /// In a long and a short wording.
+    fn cause(&self, ended: &EndedHold) -> [Text; 2] {
+        const RELEASE: Text = Text::new("by one release", "（一次释放）");
+        let name = self.run.topology.display_name(ended.node);
+        match ended.how {
+            HoldEnd::Released => [RELEASE, RELEASE],
+            HoldEnd::SessionExpired => [
+                say!("when {name}'s session expired", "（{name:#}的会话过期）"),
+                Text::new("by a session expiry", "（会话过期）"),
+            ],
+            HoldEnd::Deleted => [
+                say!("when {name}'s lock was deleted", "（{name:#}的锁被删除）"),
+                Text::new("by a deletion", "（锁被删除）"),
+            ],
+        }
+    }
+
+    fn refusals(&self) -> Option<Headline> {
         let refusals: u32 = self.queue.waiters.iter().map(|waiter| waiter.refusals).sum();
-        if !self.is_ordered && refusals > 0 {
-            let strong = if refusals == 1 {
-                Text::new("1 refusal", "被拒 1 次")
-            } else {
-                say!("{refusals} refusals", "被拒 {refusals} 次")
-            };
-            let rest = [
-                Text::new("among the waiters, who have no queue", "（等待者合计），它们没有队列"),
-                Text::new("among the waiters", "（等待者合计）"),
-            ];
-            return Headline { strong, class: "", rest };
+        if self.is_ordered || refusals == 0 {
+            return None;
         }
 
+        let strong = if refusals == 1 {
+            Text::new("1 refusal", "被拒 1 次")
+        } else {
+            say!("{refusals} refusals", "被拒 {refusals} 次")
+        };
+        let rest = [
+            Text::new("among the waiters, who have no queue", "（等待者合计），它们没有队列"),
+            Text::new("among the waiters", "（等待者合计）"),
+        ];
+        Some(Headline { strong, class: "", rest })
+    }
+
+    /// Who has the lock, or how the others wait.
+    fn standing(&self, places: &[Place]) -> Headline {
+        let plain = |text| Headline::of(Text::NONE, "", text);
         let watches: Vec<(usize, usize)> =
             places.iter().enumerate().filter_map(|(index, it)| Some((index, it.watches?))).collect();
         match &self.queue.lock {

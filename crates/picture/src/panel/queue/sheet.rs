@@ -210,7 +210,7 @@ impl Sheet {
         let mut client = self.draw_state(canvas, place);
         card::client(&mut client, place.colour, place.posture());
         if place.role == Role::Holder {
-            card::worn_padlock(&mut client, place.colour, true);
+            card::worn_padlock(&mut client, place.colour, true, self.area.x - centre.x);
         }
         canvas.svg += &svg::moved(&client, centre.x, centre.y);
         canvas.say(Style::NAME_ABOVE, (centre.x, centre.y + CLIENT_RADIUS_PX + 18.0), &place.name, self.pitch - 2.0);

@@ -2,7 +2,7 @@
 //! its remainder.
 
 use super::super::canvas::Canvas;
-use super::marks::{CHIP_PX, DISC_PX, chip, paint, short_name};
+use super::marks::{CHIP_PX, DISC_PX, Emphasis, chip, paint, short_name};
 use super::{KEYS_MAX, Lookup, Placed, words};
 use crate::colour::{filled, stroked};
 use crate::flow::{Area, Point};
@@ -119,7 +119,7 @@ impl Buckets {
         (height / f64::from(most + 1)).min(PITCH_PX)
     }
 
-    fn has_names(&self, placed: Placed) -> bool {
+    pub fn has_names(&self, placed: Placed) -> bool {
         let is_wide = self.columns.iter().all(|(_, column)| self.inside(*column).width >= NAMED_PX_MIN);
         is_wide && self.pitch(placed) >= CHIP_PX - 2.0
     }
@@ -163,7 +163,8 @@ impl Buckets {
                 } else {
                     1
                 };
-                chips.push((key, centre, chip(Some(index as u16), from.is_some(), size, &all[..fitting])));
+                let area = Area::around(Point::ORIGIN, size);
+                chips.push((key, centre, chip(Some(index as u16), placed.emphasis(key), area, &all[..fitting])));
             }
         }
         chips
@@ -179,7 +180,7 @@ impl Buckets {
             let place = owned_by(placed, owner).take_while(|key| placed.keys.labels[*key] != lookup.label).count();
             let (centre, size) = self.slot(placed, column, place);
             let label = words::labelled(placed.ring, &lookup.label, lookup.hash);
-            canvas.svg += &svg::moved(&chip(None, false, size, &[&label]), centre.x, centre.y);
+            canvas.svg += &chip(None, Emphasis::None, Area::around(centre, size), &[&label]);
         }
     }
 }

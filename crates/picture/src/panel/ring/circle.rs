@@ -2,7 +2,7 @@
 //! clockwise from the top.
 
 use super::super::canvas::Canvas;
-use super::marks::{CHIP_PX, DISC_PX, Server, chip, paint};
+use super::marks::{CHIP_PX, DISC_PX, Emphasis, Server, chip, paint};
 use super::{COLOURS, KEYS_MAX, Lookup, Placed, colour, words};
 use crate::colour::filled;
 use crate::flow::{Area, Point};
@@ -158,19 +158,28 @@ impl Circle {
         }
     }
 
+    /// The width of the keys' chips, if there is room for all their names.
+    pub(super) fn named_px(&self, keys: &Keys) -> Option<f64> {
+        if keys.positions.len() > KEYS_MAX || self.radius < 100.0 {
+            return None;
+        }
+        let width = keys.labels.iter().map(|label| Style::NAME_ABOVE.width(label) + 9.0).fold(CHIP_PX, f64::max);
+        (keys.positions.len() as f64 * (width + 1.0) <= TAU * (self.radius + CHIP_OFFSET_PX)).then_some(width)
+    }
+
     /// Each of a few keys with its centre and its chip, which has its name if there is room.
-    pub(super) fn keys(&self, Placed { keys, placement, .. }: Placed) -> Vec<(usize, Point, String)> {
+    pub(super) fn keys(&self, placed @ Placed { keys, placement, .. }: Placed) -> Vec<(usize, Point, String)> {
         if keys.positions.len() > KEYS_MAX {
             return Vec::new();
         }
         let mut order: Vec<(usize, u64)> = keys.positions.iter().copied().enumerate().collect();
         sort_by_key(&mut order, |(_, position)| *position);
 
-        let named_px = keys.labels.iter().map(|label| Style::NAME_ABOVE.width(label) + 9.0).fold(CHIP_PX, f64::max);
-        let has_names =
-            order.len() as f64 * (named_px + 1.0) <= TAU * (self.radius + CHIP_OFFSET_PX) && self.radius >= 100.0;
-        let (size, offset) =
-            if has_names { ((named_px, CHIP_PX - 2.0), CHIP_OFFSET_PX) } else { ((DOT_PX, DOT_PX), DOT_OFFSET_PX) };
+        let named_px = self.named_px(keys);
+        let (size, offset) = match named_px {
+            Some(width) => ((width, CHIP_PX - 2.0), CHIP_OFFSET_PX),
+            None => ((DOT_PX, DOT_PX), DOT_OFFSET_PX),
+        };
         let gap = (size.0 + 1.0) / (self.radius + offset).max(1.0);
         let angles = spread(order.iter().map(|(_, position)| angle(*position)).collect(), gap);
 
@@ -178,17 +187,20 @@ impl Circle {
         for (&(key, _), angle) in order.iter().zip(angles) {
             let Some(owner @ Some(_)) = placement.now.get(key) else { continue };
             let label = [keys.labels[key].as_str()];
-            let chip = chip(*owner, placement.moved_from(key).is_some(), size, &label[..usize::from(has_names)]);
+            let chip = chip(
+                *owner,
+                placed.emphasis(key),
+                Area::around(Point::ORIGIN, size),
+                &label[..usize::from(named_px.is_some())],
+            );
             chips.push((key, self.point(angle, offset), chip));
         }
         chips
     }
 
     /// In the middle: how many fair shares the busiest server has.
-    pub(super) fn draw_balance(&self, canvas: &mut Canvas, Placed { ring, placement, .. }: Placed) {
-        let Some(evenness) = placement.evenness_of_ring(ring).filter(|_| self.radius >= WORDS_PX_MIN) else { return };
-        let tenths = (evenness.most + 50) / 100;
-        let factor = format!("{}.{}×", tenths / 10, tenths % 10);
+    pub(super) fn draw_balance(&self, canvas: &mut Canvas, placed: Placed) {
+        let Some(factor) = words::busiest(placed).filter(|_| self.radius >= WORDS_PX_MIN) else { return };
 
         let Point { x, y } = self.centre;
         let small = Style { class: "key small middle", ..Style::KEY };
@@ -234,7 +246,7 @@ impl Circle {
         let size = ((Style::NAME_ABOVE.width(&label) + 16.0).min(self.radius), CHIP_PX + 2.0);
         let inward = Point::on_dial(from);
         let at = self.point(from, offset - 10.0 - (inward.x.abs() * size.0 + inward.y.abs() * size.1) / 2.0);
-        *text += &svg::moved(&chip(None, false, size, &[&label]), at.x, at.y);
+        *text += &chip(None, Emphasis::None, Area::around(at, size), &[&label]);
     }
 }
 

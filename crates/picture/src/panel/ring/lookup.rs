@@ -38,7 +38,7 @@ impl Lookup {
         let hashing = run.scenario.protocol.hashing().filter(|_| !text.is_empty())?;
         let values = &run.scenario.values;
         let keys = (hashing.named)(values, vec![text.to_owned()]);
-        let placement = (hashing.place)(values, &HashRing { changed: false, ..ring.clone() }, &keys);
+        let placement = (hashing.place)(values, &HashRing { change: None, ..ring.clone() }, &keys);
         Some(Lookup { is_typed: true, ..Lookup::of_key(Placed { ring, keys: &keys, placement: &placement }, 0)? })
     }
 

@@ -28,14 +28,14 @@ pub(super) fn short_name(name: &Text) -> String {
 #[derive(Clone, Copy, PartialEq)]
 pub(crate) struct Server {
     pub node: NodeId,
-    /// It has none while it gets no keys.
+    /// It has none while it gets no keys, or has stopped.
     pub colour: Option<Colour>,
 }
 
 impl Server {
     pub fn of(ring: &HashRing, index: usize) -> Server {
         let owner = &ring.owners[index];
-        Server { node: owner.node, colour: paint(index).filter(|_| owner.available) }
+        Server { node: owner.node, colour: paint(index).filter(|_| owner.available && owner.outage.is_none()) }
     }
 
     pub fn draw(self, canvas: &mut Canvas, centre: Point, radius: f64) {
@@ -51,24 +51,37 @@ impl Server {
     }
 }
 
-/// A key in its owner's colour, around the origin. It is filled if it has moved. Without an owner it is dark.
-pub(super) fn chip(owner: Option<u16>, has_moved: bool, size: (f64, f64), words: &[&str]) -> String {
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum Emphasis {
+    None,
+    /// The last change has given it another owner. It is filled.
+    Moved,
+    /// Its owner has stopped. It is dashed like that owner's disc.
+    Unreachable,
+}
+
+/// A key in its owner's colour. Without an owner it is dark.
+pub(super) fn chip(owner: Option<u16>, emphasis: Emphasis, area: Area, words: &[&str]) -> String {
     let colour = owner.and_then(|owner| paint(owner.into()));
-    let is_filled = has_moved || owner.is_none();
-    let area = Area::around(Point::ORIGIN, size);
+    let is_filled = emphasis == Emphasis::Moved || owner.is_none();
+    let baseline = area.middle().y + 4.2;
     let mut text = String::new();
-    let class = if is_filled { filled("asks", colour) } else { stroked("hollow", colour) };
+    let class = match emphasis {
+        Emphasis::Unreachable => "body fault".to_owned(),
+        _ if is_filled => filled("asks", colour),
+        _ => stroked("hollow", colour),
+    };
     svg::rect(&mut text, &class, area, area.height / 2.0);
 
     let ink = if is_filled { "held" } else { "" };
     match words {
         [only] => {
             let style = Style { class: &format!("name small middle {ink}"), ..Style::NAME_ABOVE };
-            style.write(&mut text, (0.0, 4.2), only, area.width - 6.0);
+            style.write(&mut text, (area.middle().x, baseline), only, area.width - 6.0);
         }
         [own, aside] => {
-            svg::words(&mut text, &format!("name small {ink}"), area.x + 9.0, 4.2, own);
-            svg::words(&mut text, &format!("small end {ink}"), area.x + area.width - 9.0, 4.2, aside);
+            svg::words(&mut text, &format!("name small {ink}"), area.x + 9.0, baseline, own);
+            svg::words(&mut text, &format!("small end {ink}"), area.x + area.width - 9.0, baseline, aside);
         }
         _ => {}
     }

@@ -6,6 +6,7 @@ mod buckets;
 mod circle;
 mod lookup;
 mod marks;
+mod roll;
 mod sheet;
 mod words;
 
@@ -20,7 +21,8 @@ use crate::svg;
 use faultline_figure::ShownRun;
 use faultline_protocol::placement::{Keys, Placement};
 use faultline_scenario::run::Scene;
-use faultline_sim::show::{HashRing, Panel};
+use faultline_sim::show::{HashRing, Owner, Panel};
+use marks::Emphasis;
 
 /// More keys than these are drawn as ticks or bars.
 const KEYS_MAX: usize = 40;
@@ -41,6 +43,30 @@ pub struct Placed<'a> {
     pub ring: &'a HashRing,
     pub keys: &'a Keys,
     pub placement: &'a Placement,
+}
+
+impl Placed<'_> {
+    /// How a key differs from the others, if it does.
+    fn emphasis(self, key: usize) -> Emphasis {
+        let owner = self.placement.now.get(key).copied().flatten();
+        if owner.and_then(|owner| self.ring.owners.get(usize::from(owner))).is_some_and(is_unreachable) {
+            Emphasis::Unreachable
+        } else if self.placement.moved_from(key).is_some() {
+            Emphasis::Moved
+        } else {
+            Emphasis::None
+        }
+    }
+}
+
+/// Whether it has stopped, but still has its keys.
+fn is_unreachable(owner: &Owner) -> bool {
+    owner.available && owner.outage.is_some()
+}
+
+/// The index of an owner whose outage is the latest news. The keys that moved before that are no longer marked.
+fn newly_unreachable(ring: &HashRing) -> Option<usize> {
+    ring.owners.iter().position(|owner| owner.available && owner.outage.is_some_and(|it| it.is_after_change))
 }
 
 /// Placing thousands of keys takes longer than a frame, so it is done only when the owners change.
@@ -64,7 +90,10 @@ impl Cache {
         let keys = self.keys.get_or_insert_with(|| (hashing.keys)(values));
 
         self.placed.take_if(|(known, _)| known != ring);
-        let (ring, placement) = self.placed.get_or_insert_with(|| (ring.clone(), (hashing.place)(values, ring, keys)));
+        let (ring, placement) = self.placed.get_or_insert_with(|| {
+            let change = ring.change.filter(|_| newly_unreachable(ring).is_none());
+            (ring.clone(), (hashing.place)(values, &HashRing { change, ..ring.clone() }, keys))
+        });
         Some(Placed { ring, keys, placement })
     }
 
@@ -72,7 +101,7 @@ impl Cache {
     pub(super) fn draw(&mut self, [background, canvas]: [&mut Canvas; 2], area: Area, ring: &HashRing, scene: &Scene) {
         let known = self.drawn.take().filter(|drawn| drawn.ring == *ring);
         let Some(placed) = self.place(canvas.run, ring) else { return };
-        let sheet = Sheet::of(area, placed, &[]);
+        let sheet = Sheet::of(area, placed);
 
         let drawn = known.unwrap_or_else(|| {
             sheet.draw(background, placed, None);

@@ -1,13 +1,13 @@
 //! Arranges the parts of the picture in an area: a headline above the ring and its bars, or above the buckets.
 
-use super::super::canvas::{Canvas, Headline};
+use super::super::canvas::Canvas;
 use super::bars::{self, Bars};
 use super::buckets::Buckets;
 use super::marks::{DISC_PX, Server};
-use super::{Circle, Lookup, Placed, words};
+use super::{Circle, KEYS_MAX, Lookup, Placed, roll, words};
 use crate::flow::{Area, Point};
 use crate::svg::Style;
-use faultline_sim::trace::NodeId;
+use faultline_text::Text;
 
 const MARGIN_PX: f64 = 8.0;
 const WIDTH_PX_MAX: f64 = 720.0;
@@ -25,6 +25,8 @@ const ABOVE_SHARE_MIN: f64 = 0.85;
 
 pub(crate) struct Sheet {
     headline: Area,
+    /// For the names of keys that are only dots.
+    roll: Option<Area>,
     form: Form,
     /// The owners that are shown, by their index.
     shown: Vec<usize>,
@@ -49,24 +51,45 @@ impl Sheet {
         HEADLINE_PX.0 + body + MARGIN_PX
     }
 
-    /// It shows the members, those that have just left, and the servers in `stopped`.
-    pub fn of(area: Area, placed: Placed, stopped: &[NodeId]) -> Sheet {
+    /// It shows the members, those that have just left, and those that have stopped.
+    pub fn of(area: Area, placed: Placed) -> Sheet {
         let owners = &placed.ring.owners;
         let is_shown = |index: &usize| {
             let owner = &owners[*index];
-            owner.available || owner.was_available || stopped.contains(&owner.node)
+            owner.available || owner.was_available || owner.outage.is_some()
         };
-        let shown: Vec<usize> = (0..owners.len()).filter(is_shown).collect();
+        Sheet::showing(area, placed, (0..owners.len()).filter(is_shown).collect())
+    }
 
+    /// Whether it would be legible with all its servers at once.
+    pub fn fits(area: Area, placed: Placed) -> bool {
+        let sheet = Sheet::showing(area, placed, (0..placed.ring.owners.len()).collect());
+        let is_tiny = matches!(sheet.form, Form::Ring(circle, _) if circle.side() < RING_PX_MIN);
+        sheet.disc_px >= DISC_PX && !is_tiny
+    }
+
+    fn showing(area: Area, placed: Placed, shown: Vec<usize>) -> Sheet {
         let area = Area::around(area.middle(), ((area.width - 2.0 * MARGIN_PX).min(WIDTH_PX_MAX), area.height));
         let headline =
             Area { height: if area.height >= TWO_LINES_PX_MIN { HEADLINE_PX.0 } else { HEADLINE_PX.1 }, ..area };
         let body =
             Area { y: area.y + headline.height, height: area.height - headline.height - MARGIN_PX / 2.0, ..area };
+
+        let sheet = Sheet::arranged(headline, body, placed, shown);
+        if sheet.has_names(placed) || placed.placement.now.len() > KEYS_MAX || headline.height < HEADLINE_PX.0 {
+            return sheet;
+        }
+        let below = Area { y: body.y + roll::HEIGHT_PX, height: body.height - roll::HEIGHT_PX, ..body };
+        let roll = Some(Area { height: roll::HEIGHT_PX, ..body });
+        Sheet { roll, ..Sheet::arranged(headline, below, placed, sheet.shown) }
+    }
+
+    fn arranged(headline: Area, body: Area, placed: Placed, shown: Vec<usize>) -> Sheet {
         if placed.placement.arcs.is_empty() {
             let buckets = Buckets::of(body, &shown);
             return Sheet {
                 headline,
+                roll: None,
                 discs: buckets.discs(),
                 disc_px: buckets.disc_px(),
                 shown,
@@ -75,7 +98,7 @@ impl Sheet {
         }
 
         // The ring keeps its place while servers come and go.
-        let [square, rest] = divide(body, bars_px(owners.len()));
+        let [square, rest] = divide(body, bars_px(placed.ring.owners.len()));
         let circle = Circle::fit(square);
         let bars = Bars::of(rest, shown.len());
         let on_ring = circle.servers(placed);
@@ -83,13 +106,14 @@ impl Sheet {
             on_ring.iter().find(|(own, _)| own == index).copied().unwrap_or((*index, bars.disc(row)))
         };
         let discs = shown.iter().enumerate().map(disc).collect();
-        Sheet { headline, discs, disc_px: bars.disc_px(), shown, form: Form::Ring(circle, bars) }
+        Sheet { headline, roll: None, discs, disc_px: bars.disc_px(), shown, form: Form::Ring(circle, bars) }
     }
 
-    /// Whether its discs have their full size, and its ring is not tiny.
-    pub fn is_legible(&self) -> bool {
-        let is_tiny = matches!(self.form, Form::Ring(circle, _) if circle.side() < RING_PX_MIN);
-        self.disc_px >= DISC_PX && !is_tiny
+    fn has_names(&self, placed: Placed) -> bool {
+        match &self.form {
+            Form::Ring(circle, _) => circle.named_px(placed.keys).is_some(),
+            Form::Buckets(buckets) => buckets.has_names(placed),
+        }
     }
 
     /// All but the keys and the discs. A key that the reader has typed takes the headline.
@@ -101,7 +125,11 @@ impl Sheet {
         canvas.headline(self.headline, &headline);
         if self.headline.height >= HEADLINE_PX.0 {
             let point = (self.headline.middle().x, self.headline.y + 43.0);
-            canvas.say(Style { class: "key middle", size: 13.0 }, point, &line, self.headline.width);
+            let style = Style { class: "key middle", size: 13.0 };
+            canvas.say(style, point, canvas.fitting(style, &line, self.headline.width), self.headline.width);
+        }
+        if let Some(area) = self.roll.filter(|_| typed.is_none()) {
+            roll::draw(canvas, area, placed);
         }
 
         match &self.form {
@@ -119,6 +147,14 @@ impl Sheet {
         }
     }
 
+    /// What a reader's action may change, as sentences for a screen reader.
+    pub fn results(canvas: &Canvas, placed: Placed, typed: Option<&Lookup>) -> Vec<Text> {
+        let mut results = vec![words::spoken(words::of_placement(canvas, placed))];
+        results.extend(words::of_balance(placed));
+        results.extend(typed.map(|lookup| words::spoken(words::of_lookup(canvas, placed.ring, lookup))));
+        results
+    }
+
     /// Each of a few keys with its centre, and its chip around the origin.
     pub fn keys(&self, canvas: &mut Canvas, placed: Placed) -> Vec<(usize, Point, String)> {
         match &self.form {
@@ -133,8 +169,8 @@ impl Sheet {
 
     pub fn draw_lookup(&self, canvas: &mut Canvas, placed: Placed, lookup: &Lookup) {
         if !lookup.is_typed {
-            let (Headline { strong, rest: [rest, _], .. }, _) = words::of_lookup(canvas, placed.ring, lookup);
-            canvas.description.push([strong, rest].map(|text| text.in_language(canvas.language).to_owned()).join(" "));
+            let (headline, _) = words::of_lookup(canvas, placed.ring, lookup);
+            canvas.description.push(headline.sentence().in_language(canvas.language).to_owned());
         }
         match &self.form {
             Form::Ring(circle, _) => circle.draw_lookup(&mut canvas.svg, placed, lookup),

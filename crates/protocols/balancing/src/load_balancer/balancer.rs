@@ -60,6 +60,14 @@ struct Health {
     started: Option<LocalTime>,
 }
 
+/// A change of the available providers.
+#[derive(Clone)]
+pub(super) struct Change {
+    pub cause: RingChange,
+    pub at: LocalTime,
+    was_available: Vec<bool>,
+}
+
 /// The balancer's volatile state.
 #[derive(Clone, Serialize)]
 pub struct Balancer {
@@ -71,9 +79,9 @@ pub struct Balancer {
     awaited: SortedMap<u32, Awaited>,
     /// In-flight counts at the last health check. Used only by the stale-counts mistake.
     counted: Vec<u32>,
-    /// Availability before the last change, for display.
+    /// The latest, for display.
     #[serde(skip)]
-    earlier: Option<Vec<bool>>,
+    change: Option<Change>,
     #[serde(skip)]
     picks: Picks,
     /// The keys that the last change moved. Only a ring sandbox computes them.
@@ -100,10 +108,14 @@ impl Balancer {
     /// The fleet before the last membership change, if any.
     pub fn earlier_fleet(&self) -> Option<Fleet> {
         let mut fleet = self.fleet.clone();
-        for (index, available) in fleet.indices().zip(self.earlier.as_ref()?) {
+        for (index, available) in fleet.indices().zip(&self.change.as_ref()?.was_available) {
             fleet.set_available(index, *available);
         }
         Some(fleet)
+    }
+
+    pub(super) fn change(&self) -> Option<&Change> {
+        self.change.as_ref()
     }
 
     /// Outstanding calls, by request number.
@@ -185,7 +197,7 @@ impl Balancer {
             self.health[usize::from(provider)].failures = 0;
             turn.send_connected(CLIENT, Message::Response { number });
         } else if self.settings.is_ring_sandbox() && self.has_marked_down(provider) {
-            self.set_member(provider, true);
+            self.set_member(provider, true, turn.now());
         }
     }
 
@@ -244,7 +256,7 @@ impl Balancer {
         if !self.settings.is_ring_sandbox() {
             turn.set(Timer::TryAgain(u32::from(provider) + 1), duration);
         }
-        self.refresh_availability();
+        self.refresh_availability(RingChange::Health, turn.now());
     }
 
     /// Marks as available only the candidates for a request that has already tried `tried`.
@@ -261,11 +273,11 @@ impl Balancer {
     }
 
     /// Updates the fleet's availability from the health state.
-    fn refresh_availability(&mut self) {
+    fn refresh_availability(&mut self, cause: RingChange, at: LocalTime) {
         let before = self.availability();
         self.select_candidates(0);
         if before != self.availability() {
-            self.earlier = Some(before);
+            self.change = Some(Change { cause, at, was_available: before });
             if self.settings.is_ring_sandbox() {
                 self.moves = self.earlier_fleet().map(|earlier| moves(&self.settings, &earlier, &self.fleet).into());
             }
@@ -322,7 +334,7 @@ impl Balancer {
             }
             turn.send(self.settings.provider(index), Message::Check);
         }
-        self.refresh_availability();
+        self.refresh_availability(RingChange::Health, turn.now());
         turn.set(Timer::NextCheck, self.settings.check_every);
     }
 
@@ -338,13 +350,14 @@ impl Balancer {
             health.failures = 0;
         }
         health.started = now.as_micros().checked_sub(up_for.as_micros()).map(LocalTime::from_micros);
-        self.refresh_availability();
+        self.refresh_availability(RingChange::Health, now);
     }
 
-    fn set_member(&mut self, index: Index, member: bool) {
+    fn set_member(&mut self, index: Index, member: bool, now: LocalTime) {
+        let cause = if member && self.has_marked_down(index) { RingChange::Health } else { RingChange::Registration };
         if let Some(health) = self.health.get_mut(usize::from(index)) {
             *health = Health { member, ..HEALTHY };
-            self.refresh_availability();
+            self.refresh_availability(cause, now);
         }
     }
 }
@@ -381,15 +394,15 @@ impl Role for Balancer {
             health: health.collect(),
             awaited: SortedMap::new(),
             counted: Vec::new(),
-            earlier: None,
+            change: None,
             picks: Picks::default(),
             moves: None,
             seed: turn.seed(),
         };
-        balancer.refresh_availability();
+        balancer.refresh_availability(RingChange::Registration, turn.now());
         balancer.snapshot_counts();
         // A provider that never joined does not count as removed.
-        balancer.earlier = None;
+        balancer.change = None;
         balancer.moves = None;
         balancer.start_checks(turn);
         if settings.algorithm == Algorithm::ShortestResponse {
@@ -415,8 +428,8 @@ impl Role for Balancer {
             (Message::Check, Some(provider)) if self.health[usize::from(provider)].member => {
                 turn.send_connected(from, Message::Join);
             }
-            (Message::Join, Some(provider)) => self.set_member(provider, true),
-            (Message::Leave, Some(provider)) => self.set_member(provider, false),
+            (Message::Join, Some(provider)) => self.set_member(provider, true, turn.now()),
+            (Message::Leave, Some(provider)) => self.set_member(provider, false, turn.now()),
             _ => {}
         }
     }
@@ -433,7 +446,7 @@ impl Role for Balancer {
                 if let Some(health) = self.health.get_mut(*index as usize - 1) {
                     health.suspended = false;
                 }
-                self.refresh_availability();
+                self.refresh_availability(RingChange::Health, turn.now());
             }
             Timer::NewWindow => {
                 self.fleet.clear_averages();

@@ -61,10 +61,14 @@ fn balancer_card(balancer: Option<&Balancer>, context: &EventContext, settings: 
         AlgorithmInput::AtKey if settings.is_ring_sandbox() => {
             let keys = settings.keys;
             let moved = balancer.and_then(Balancer::moves).map(<[_]>::len);
+            // Two changes may move equally many keys. The pool tells them apart, so that each gets its caption.
+            let pool =
+                balancer.map(|it| listed(&mut it.fleet().available().map(|(index, _)| u32::from(index) + 1), " "));
             card.optional(
                 Text::new("keys moved", "迁移的键"),
                 moved.map(|moved| say!("{moved} of {keys}", "{moved} / {keys}")),
             )
+            .optional(Text::new("servers", "服务器"), pool)
         }
         AlgorithmInput::AtKey if Picks::follows_keys(settings) => {
             // The ring counts every remapped key; this counts only clients that have sent a request since.

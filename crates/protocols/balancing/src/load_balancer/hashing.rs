@@ -73,7 +73,7 @@ fn place(values: &Values, ring: &HashRing, keys: &Keys) -> Placement {
     for owner in placed.owners.iter().flatten() {
         placed.shares[usize::from(*owner)].keys += 1;
     }
-    let before = ring.changed.then(|| owners_of(&settings, ring, |owner| owner.was_available, keys));
+    let before = ring.change.map(|_| owners_of(&settings, ring, |owner| owner.was_available, keys));
     // A full provider's keys spill over, which the arcs do not show.
     let is_exact = ring.owners.iter().all(|owner| !owner.full);
     let moved_millionths = before.as_ref().filter(|_| is_exact).and_then(|before| moved_millionths(before, &placed));
@@ -189,7 +189,7 @@ mod tests {
     use faultline_scenario::Scenario;
     use faultline_scenario::catalogue::Listed;
     use faultline_scenario::run::{Run, Scene};
-    use faultline_sim::show::Panel;
+    use faultline_sim::show::{Panel, RingChange};
 
     fn scenario(id: &str) -> Scenario {
         let scenario_spec: &'static ScenarioSpec =
@@ -287,11 +287,12 @@ mod tests {
             was_available: true,
             weight: 1,
             full: false,
+            outage: None,
         };
         HashRing {
             title: faultline_text::Text::same(""),
             owners: (0..7).map(owner).collect(),
-            changed: removed.is_some(),
+            change: removed.map(|_| RingChange::Registration),
             seed: 1,
         }
     }
@@ -362,7 +363,7 @@ mod tests {
     fn of_ten_thousand_keys_a_tenth_moves_on_a_ring_and_nine_tenths_with_modulo() {
         let run = Run::of(scenario("load-balancer-ring-of-ten-thousand-keys"));
         let mut values = run.scenario.values.clone();
-        let mut rings: Vec<HashRing> = run.scenes().filter_map(ring_of).filter(|ring| ring.changed).collect();
+        let mut rings: Vec<HashRing> = run.scenes().filter_map(ring_of).filter(|ring| ring.change.is_some()).collect();
         rings.dedup();
         assert_eq!(rings.len(), 2, "one removal and one join");
         for (ring, changed) in rings.iter().zip([3, 10]) {

@@ -42,6 +42,7 @@ use client::Client;
 use faultline_check::{Finished, Measure};
 use faultline_components::balancing::algorithms::AlgorithmInput;
 use faultline_components::balancing::{Algorithm, Guarantee};
+use faultline_protocol::parameter::SandboxRange;
 use faultline_protocol::placement::Hashing;
 use faultline_protocol::prelude::*;
 use faultline_protocol::protocol::BeginsCharting;
@@ -66,7 +67,7 @@ fn is_provider(node: NodeId, topology: &Topology) -> bool {
 static CUSTOM_FAULTS: &[CustomFault] = &[
     CustomFault {
         key: "join",
-        name: Text::new("The provider joins", "加入"),
+        name: Text::new("Join the pool", "加入"),
         help: Text::new(
             "It registers with the balancers and starts receiving requests.",
             "向各负载均衡器注册，此后可以收到请求。",
@@ -76,7 +77,7 @@ static CUSTOM_FAULTS: &[CustomFault] = &[
     },
     CustomFault {
         key: "leave",
-        name: Text::new("The provider leaves", "下线"),
+        name: Text::new("Leave the pool", "下线"),
         help: Text::new(
             "Graceful shutdown: it deregisters and drains its in-flight requests.",
             "优雅下线：先注销，再处理完在途请求。",
@@ -115,6 +116,13 @@ impl Definition for LoadBalancer {
     ];
     const KEY_TIMEOUTS: &'static [&'static str] = &["timeout", "check-every"];
     const NATURAL_LIMITS: &'static [&'static str] = &["ejected-percent"];
+    // Every change to a sandbox's pool rebuilds the ring and looks up every key.
+    const SANDBOX_RANGES: &'static [SandboxRange] = &[
+        SandboxRange::numbers("virtual-nodes", 1..=160),
+        SandboxRange::numbers("keys", 1..=100),
+        SandboxRange::numbers("ring-size", 1..=1_024),
+        SandboxRange::times("every", Span::millis(8)..=DURATION_MAX),
+    ];
     const SCENARIOS: &'static [ScenarioSpec] = scenarios::ENTRIES;
     const SANDBOXES: &'static [Sandbox] = scenarios::SANDBOXES;
     const TIMEOUT_TIMERS: &'static [&'static str] = &["unanswered", "try-again"];
@@ -207,8 +215,8 @@ impl Definition for LoadBalancer {
         narration::narrate(context)
     }
 
-    fn panels(_context: &EventContext, world: &World, settings: &Settings) -> Vec<Panel> {
-        panels::panels(world, settings)
+    fn panels(context: &EventContext, world: &World, settings: &Settings) -> Vec<Panel> {
+        panels::panels(context, world, settings)
     }
 
     fn hashing() -> Option<&'static Hashing> {

@@ -6,7 +6,7 @@ use super::message::{Arrival, Finished, Message, Timer};
 use super::provider::Provider;
 use super::ring_sandbox::Move;
 use super::seen::Seen;
-use super::settings::{Mistake, Settings};
+use super::settings::{Mistake, PassiveChecks, Settings};
 use faultline_components::balancing::algorithms::AlgorithmInput;
 use faultline_components::balancing::{Algorithm, Index};
 use faultline_protocol::prelude::*;
@@ -334,7 +334,8 @@ impl Event<'_> {
         let (after, _) = self.context.runs::<Client>()?;
         Some(match (self.sent(|_| true), after.rate) {
             (Some(Message::Request { key, .. }), _) if after.settings().is_ring_sandbox() => {
-                say!("A client looks up key {key}", "客户端查找键 {key}")
+                let key = after.settings().key_name(*key);
+                say!("A client looks up {key}", "客户端查找{key:#}")
             }
             (Some(Message::Request { number, .. }), _) => {
                 say!("A client sends request {number}", "客户端发出请求 {number}")
@@ -397,6 +398,16 @@ impl Event<'_> {
         say!("{share}, from {from} to {to}", "{share:#}，从{from:#}迁往{to:#}")
     }
 
+    /// Whether this provider is on the ring of a sandbox, which has no periodic health checks.
+    fn is_found_by_a_request(&self) -> bool {
+        let mut balancers = self.context.after.iter().filter_map(|node| look::<Balancer>(&**node)?.0);
+        balancers.any(|balancer| {
+            let settings = balancer.settings();
+            let is_on_ring = settings.provider_index(self.node).is_some_and(|index| balancer.believes_well(index));
+            settings.is_ring_sandbox() && settings.passive == PassiveChecks::FirstFailure && is_on_ring
+        })
+    }
+
     /// A provider's crash, registration or deregistration.
     fn fault(&self) -> Option<Text> {
         let here = &self.here;
@@ -410,6 +421,10 @@ impl Event<'_> {
         }
         let (serving, waiting) = before.load();
         Some(match serving + waiting {
+            0 if self.is_found_by_a_request() => say!(
+                "{here} crashes. The balancer finds out only when a request for one of its keys fails",
+                "{here:#} 宕机。要等发给它的请求失败，负载均衡器才会发现"
+            ),
             0 => say!(
                 "{here} crashes while idle; no balancer has detected it yet",
                 "{here:#} 空闲时宕机；负载均衡器尚未发现"

@@ -9,8 +9,9 @@ use faultline_components::balancing::algorithms::AlgorithmInput;
 use faultline_components::balancing::{Balancer as _, Index, Provider as Seen};
 use faultline_protocol::prelude::*;
 use faultline_sim::show::contents::{Item, Mark, Section};
+use faultline_sim::trace::StretchKind;
 
-pub(super) fn panels(world: &World, settings: &Settings) -> Vec<Panel> {
+pub(super) fn panels(context: &EventContext, world: &World, settings: &Settings) -> Vec<Panel> {
     let nodes = world.nodes();
     let balancer = |node: NodeId| look::<Balancer>(&*nodes[node.index()])?.0;
     let mut panels = vec![Panel::Loads(loads(world, settings))];
@@ -19,7 +20,7 @@ pub(super) fn panels(world: &World, settings: &Settings) -> Vec<Panel> {
     if settings.algorithm.input() != AlgorithmInput::AtKey || settings.has_endless_traffic() {
         panels.push(contents(world, settings));
     } else if let Some((node, balancer)) = first {
-        panels.push(Panel::Ring(ring(node, balancer, settings)));
+        panels.push(Panel::Ring(ring(context, node, balancer, settings)));
     }
     panels
 }
@@ -83,7 +84,7 @@ fn loads(world: &World, settings: &Settings) -> Loads {
 }
 
 /// The ring's membership in one balancer's view.
-fn ring(node: NodeId, balancer: &Balancer, settings: &Settings) -> HashRing {
+fn ring(context: &EventContext, node: NodeId, balancer: &Balancer, settings: &Settings) -> HashRing {
     let fleet = balancer.fleet();
     let earlier = balancer.earlier_fleet();
     let owner = |(index, provider): (Index, &Seen)| Owner {
@@ -92,6 +93,7 @@ fn ring(node: NodeId, balancer: &Balancer, settings: &Settings) -> HashRing {
         was_available: earlier.as_ref().map_or(provider.available, |earlier| earlier.is_available(index)),
         weight: provider.weight,
         full: provider.available && balancer.picker().is_full(index, fleet),
+        outage: outage(context, settings.provider(index), balancer),
     };
     let name = match (settings.balancers, node.index()) {
         (1, _) => Text::new("Balancer", "负载均衡器"),
@@ -100,7 +102,19 @@ fn ring(node: NodeId, balancer: &Balancer, settings: &Settings) -> HashRing {
     HashRing {
         title: say!("Key ownership, as seen by {name}", "键的归属（{name:#}的视图）"),
         owners: (0..).zip(fleet.providers()).map(owner).collect(),
-        changed: earlier.is_some(),
+        change: balancer.change().map(|change| change.cause),
         seed: balancer.seed,
     }
+}
+
+fn outage(context: &EventContext, provider: NodeId, balancer: &Balancer) -> Option<OwnerOutage> {
+    let stretch = context.trace.stretches.iter().rfind(|stretch| {
+        let is_now = stretch.from <= context.event && stretch.to.is_none_or(|to| to > context.event);
+        stretch.node == provider && is_now && matches!(stretch.what, StretchKind::Down | StretchKind::Paused)
+    })?;
+    let since = context.trace.event(stretch.from).at;
+    Some(OwnerOutage {
+        is_pause: stretch.what == StretchKind::Paused,
+        is_after_change: balancer.change().is_none_or(|change| change.at.as_micros() <= since.as_micros()),
+    })
 }

@@ -399,16 +399,6 @@ impl Settings {
                 "Dubbo 哈希环要求每个提供者至少有 4 个虚拟节点：请调大 virtual-nodes",
             ));
         }
-        // Every change to a sandbox's pool rebuilds the ring and looks up every key.
-        if self.is_sandbox && (self.virtual_nodes > 160 || self.keys > 100 || self.ring_size > 1_024) {
-            return Some(Text::new(
-                "A sandbox supports at most virtual-nodes=160, keys=100 and ring-size=1024",
-                "沙盒最多支持 virtual-nodes=160、keys=100 和 ring-size=1024",
-            ));
-        }
-        if self.is_sandbox && self.every < Span::millis(8) {
-            return Some(Text::new("In a sandbox, “every” must be at least 8 ms", "沙盒中 every 不能小于 8 ms"));
-        }
         let is_random = matches!(self.algorithm, Algorithm::Random | Algorithm::WeightedRandom);
         let may_have_backups = self.algorithm.input() != AlgorithmInput::AtKey && !is_random;
         (self.backups > 0 && !may_have_backups).then_some(Text::new(

@@ -205,8 +205,9 @@ impl Probe for RedisLock {
         Some(Woken { waiter, after: None })
     }
 
-    fn is_notification(message: &Redis) -> bool {
-        matches!(message, Redis::Published { .. })
+    /// Only the owner's release is published. An expiry or an eviction wakes nobody.
+    fn notified_end(message: &Redis, _holder: NodeId, _context: &EventContext) -> Option<HoldEnd> {
+        matches!(message, Redis::Published { .. }).then_some(HoldEnd::Released)
     }
 
     fn is_down(view: &View) -> bool {

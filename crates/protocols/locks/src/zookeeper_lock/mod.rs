@@ -33,9 +33,10 @@ use crate::components::locking::recipe::Recipe;
 use crate::components::locking::stage::Stage;
 use crate::components::locking::topology::{position, topology};
 use crate::components::locking::{self, Held, Hold, PROPERTIES, Probe, Woken, measures, parameters};
-use crate::components::zookeeper::message::{Message as ZooKeeper, ToClient};
+use crate::components::zookeeper::log::Record;
+use crate::components::zookeeper::message::{Message as ZooKeeper, Proposal, ToClient};
 use crate::components::zookeeper::server::{Server, Setup};
-use crate::components::zookeeper::tree::Tree;
+use crate::components::zookeeper::tree::{Tree, TreeChange};
 use crate::components::zookeeper::{EventKind, name, sequence};
 use faultline_check::{Finished, Measure};
 use faultline_components::Word;
@@ -175,6 +176,17 @@ fn queue_in(tree: &Tree) -> Vec<queue::Entry> {
     paths.into_iter().filter_map(entry).collect()
 }
 
+/// The transactions that the servers have logged so far, the latest first.
+fn transactions<'a>(context: &EventContext<'a>) -> impl Iterator<Item = &'a Proposal> + use<'a> {
+    let trace = context.trace;
+    let steps = (0..=context.event).rev().flat_map(move |event| trace.steps_of(event));
+    steps.filter_map(move |step| {
+        let StepKind::Write(record) = step.kind else { return None };
+        let Record::Transaction(proposal) = trace.local(record).payload.get()? else { return None };
+        Some(proposal)
+    })
+}
+
 impl Probe for ZooKeeperLock {
     type Recipe = Queueing;
     const PROMISES_ORDER: bool = true;
@@ -214,8 +226,29 @@ impl Probe for ZooKeeperLock {
         is_end.then_some(Woken { waiter, after: watched.owner })
     }
 
-    fn is_notification(message: &<Queueing as Recipe>::Service) -> bool {
-        matches!(message, ZooKeeper::ToClient { said: ToClient::Happened { event, .. }, .. } if event.kind == EventKind::Deleted)
+    fn notified_end(
+        message: &<Queueing as Recipe>::Service,
+        holder: NodeId,
+        context: &EventContext,
+    ) -> Option<HoldEnd> {
+        let ZooKeeper::ToClient { said: ToClient::Happened { zxid, event }, .. } = message else { return None };
+        if event.kind != EventKind::Deleted {
+            return None;
+        }
+
+        // A waiter's session may expire at the same tick as the holder's.
+        let creation = transactions(context)
+            .find(|it| matches!(&it.change, TreeChange::Create { path, .. } if *path == event.path))?;
+        if creation.origin?.client != holder {
+            return None;
+        }
+
+        let deletion = transactions(context).find(|it| it.zxid == *zxid)?;
+        Some(match (deletion.origin, &deletion.change) {
+            (Some(origin), _) if origin.client == holder => HoldEnd::Released,
+            (None, TreeChange::CloseSession { .. }) => HoldEnd::SessionExpired,
+            _ => HoldEnd::Deleted,
+        })
     }
 
     fn is_down(view: &View) -> bool {

@@ -128,9 +128,13 @@ pub trait Probe: Sized + 'static {
         None
     }
 
-    /// Whether a message tells a waiter that the lock may be free.
-    fn is_notification(_message: &<Self::Recipe as Recipe>::Service) -> bool {
-        false
+    /// If a message tells a waiter that this holder's lock is gone: what has ended the hold.
+    fn notified_end(
+        _message: &<Self::Recipe as Recipe>::Service,
+        _holder: NodeId,
+        _context: &EventContext,
+    ) -> Option<HoldEnd> {
+        None
     }
 
     /// Whether the lock service is unavailable.
@@ -247,7 +251,7 @@ pub mod property {
         "无羊群效应：每次释放最多唤醒一个等待者",
     )
     .so_far("No herd effect so far", "目前没有羊群效应")
-    .broken("One release woke several waiters", "一次释放唤醒了多个等待者")
+    .broken("Several waiters were woken at once", "多个等待者同时被唤醒")
     .held("Each release woke at most one waiter", "每次释放最多唤醒一个等待者")
     .source("ZooKeeper documentation, Recipes, Locks: no herd effect");
     /// For locks without that guarantee.

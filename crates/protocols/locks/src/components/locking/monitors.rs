@@ -260,7 +260,7 @@ pub fn herd_effect<P: Probe>() -> Box<dyn Monitor> {
         match waking.woken.len() {
             2.. if is_new && P::PROMISES_ONE_WOKEN => MonitorOutput::Broken(Text::new(
                 "Several waiters wake up, but only one can get the lock (herd effect)",
-                "一次释放唤醒了多个等待者，而只有一个能拿到锁（羊群效应）",
+                "多个等待者同时被唤醒，而只有一个能拿到锁（羊群效应）",
             )),
             2.. if is_new => MonitorOutput::Met,
             _ => MonitorOutput::Unchanged,

@@ -12,7 +12,7 @@ use faultline_sim::trace::{EventIndex, Stretch, StretchKind, Trace};
 
 /// The number of recent writes shown.
 const WRITES_SHOWN: usize = 8;
-/// A follower notifies its clients this many latencies after a release, at the latest.
+/// A follower notifies its clients this many latencies after the end of a hold, at the latest.
 const NOTIFYING_LATENCIES: u64 = 3;
 
 /// An entry in a server-side queue.
@@ -115,7 +115,7 @@ pub fn panel<P: Probe>(context: &EventContext, length: Option<Span>) -> Panel {
         title: Text::new("The lock", "锁"),
         lock,
         stale_holders,
-        release: past.release::<P>(context.topology.base_latency, &waiters, held.map(|held| held.hold.client)),
+        ended: past.ended::<P>(context, &waiters, held.map(|held| held.hold.client)),
         waiters,
         grants: P::grants(view),
         writes: past.writes::<P::Recipe>(),
@@ -207,8 +207,8 @@ impl<'a> TracePrefix<'a> {
         Some(TracePrefix { event: hold.from, ..self }.since(holder, ConditionKind::WaitsForLock))
     }
 
-    /// The latest release with the clients that it has woken, unless somebody has come since.
-    fn release<P: Probe>(self, latency: Span, waiters: &[Waiter], holder: Option<NodeId>) -> Option<Release> {
+    /// The end of the latest hold with the clients that it has woken, unless somebody has come since.
+    fn ended<P: Probe>(self, context: &EventContext, waiters: &[Waiter], holder: Option<NodeId>) -> Option<EndedHold> {
         let ends = self.begun(ConditionKind::Holds).filter_map(|(hold, _)| Some((hold.to?, hold.node)));
         let (event, node) = ends.filter(|(event, _)| *event <= self.event).max()?;
         let at = self.trace.event(event).at;
@@ -216,22 +216,24 @@ impl<'a> TracePrefix<'a> {
             return None;
         }
 
-        let deadline = at + latency.times(NOTIFYING_LATENCIES);
+        let deadline = at + context.topology.base_latency.times(NOTIFYING_LATENCIES);
         let events = (event..=self.event).take_while(|event| self.trace.event(*event).at <= deadline);
+        let mut how = None;
         let mut woken = Vec::new();
         for step in events.flat_map(|event| self.trace.steps_of(event)) {
             let StepKind::Send(message) = step.kind else { continue };
             let message = self.trace.message(message);
             let to = message.name.to;
             if let Some(Message::<P::Recipe>::Service(said)) = message.payload.get()
-                && P::is_notification(said)
                 && (holder == Some(to) || waiters.iter().any(|waiter| waiter.node == to))
                 && !woken.contains(&to)
+                && let Some(end) = P::notified_end(said, node, context)
             {
+                how = Some(end);
                 woken.push(to);
             }
         }
-        (!woken.is_empty()).then_some(Release { node, woken })
+        Some(EndedHold { node, how: how?, woken })
     }
 
     /// The latest writes that reached the storage, oldest first.
