@@ -6,7 +6,7 @@ import { axe, axeInDark } from "./lib/axe.mjs";
 import { address } from "./lib/laboratory.mjs";
 import { dropped } from "./lib/mouse.mjs";
 import { visiting } from "./lib/search.mjs";
-import { answer, check, levels, press, recorded, text, updates } from "./lib/sql.mjs";
+import { answer, check, levels, paste, press, recorded, text, updates } from "./lib/sql.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
 
@@ -91,11 +91,45 @@ test("a reproduced log is fixed by the statements that are offered, and is still
     assert.match(await page.locator("#sql-reproduction").innerText(), /^Reproduced/);
 
     const fix = await page.locator("#sql-advice pre").first().innerText();
-    assert.match(await check(page, TRANSFERS.replaceAll("BEGIN;", `BEGIN;\n${fix}`)), /^No/);
+    await press(page, "Try it");
+    await page.locator("#sql-adopted").waitFor();
+    assert.match(await answer(page), /^No/);
+    assert.equal((await text(page)).trim(), TRANSFERS.replaceAll("BEGIN;", `BEGIN;\n${fix}`).trim());
     assert.equal(await headline(page), "is-verified");
     assert.match(await page.locator("#sql-reproduction.is-verified").innerText(), /^Fixed/);
     assert.match(await page.locator("#sql-logged").innerText(), /wait for each other/);
     assert.deepEqual((await axe(page).analyze()).violations, []);
+
+    await press(page, "Restore my text");
+    await page.locator("#sql-adopted").waitFor({ state: "detached" });
+    assert.match(await answer(page), /^Yes/);
+    assert.equal(await text(page), TRANSFERS);
+  }));
+
+test("every verdict goes when the text changes", () =>
+  visit("1/sql", async (page) => {
+    const verdicts = page.locator("#sql-answer :is(.is-verified, .is-violated):is(h2, .sql-verdicts *)");
+    assert.match(await check(page, updates([1, 2, 3])), /^No/);
+    assert.ok((await verdicts.count()) > 0);
+
+    await paste(page, updates([3, 2, 1]));
+    assert.equal(await verdicts.count(), 0);
+    await press(page, "Check now");
+    assert.match(await answer(page), /^Yes/);
+  }));
+
+test("a deadlock that needs another index names it, and passes with the hint", () =>
+  visit("1/sql", async (page) => {
+    const sql = `CREATE TABLE t (id INT PRIMARY KEY, b INT, v INT, KEY by_b (b)) ENGINE=InnoDB;
+INSERT INTO t VALUES (1, 2, 0), (2, 1, 0);
+-- session A
+UPDATE t SET v = 2 WHERE id IN (1, 2) AND b > 0;
+-- session B
+BEGIN; UPDATE t SET v = 1 WHERE id = 1; UPDATE t SET v = 1 WHERE id = 2; COMMIT;`;
+    assert.match(await check(page, sql), /^Yes.*the index by_b for A's UPDATE/);
+    assert.match(await page.locator("#sql-advice").innerText(), /FORCE INDEX \(PRIMARY\)/);
+    assert.match(await check(page, sql.replace("t SET v = 2", "t FORCE INDEX (PRIMARY) SET v = 2")), /^No/);
+    assert.equal(await headline(page), "is-verified");
   }));
 
 test("a level that is tried on drafted sessions checks those sessions", () =>

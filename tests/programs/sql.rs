@@ -299,3 +299,25 @@ fn a_deadlock_log_is_a_violation_whether_or_not_it_is_reproduced() {
         assert_eq!(cli(&["export", &file, "--as", "sql"]).0, if is_reproduced { FINE } else { BAD_INPUT });
     }
 }
+
+#[test]
+fn the_fix_for_lock_order_is_a_link_that_passes() {
+    let example = "1/sql?example=lock-order";
+    let found = objects(&["explore", example]).remove(0);
+    let link = found["verdicts"][0]["advice"][0]["link"].as_str().unwrap();
+    assert!(cli(&["explore", example]).1.contains(&format!("To try it: faultline explore '{link}'")));
+    assert_eq!(cli(&["explore", link, "--require-proof"]).0, FINE);
+}
+
+#[test]
+fn a_violation_that_needs_another_index_says_how_to_rule_it_out() {
+    let folder = Folder::new("sql-index");
+    let sql = "CREATE TABLE t (id INT PRIMARY KEY, b INT, v INT, KEY by_b (b)); INSERT INTO t VALUES (1, 2, 0), (2, 1, 0);\n\
+        -- session A\nUPDATE t SET v = 1 WHERE id IN (1, 2) AND b > 0 LIMIT 1;\n\
+        -- session B\nSELECT 1;\n-- assert first\nSELECT v = 1 FROM t WHERE id = 1;\n";
+    let (code, output) = cli(&["explore", &folder.write("open.sql", sql)]);
+    assert!(code == VIOLATED && output.contains("index by_b") && output.contains("FORCE INDEX (PRIMARY)"), "{output}");
+
+    let forced = folder.write("forced.sql", sql.replace("t SET", "t FORCE INDEX (PRIMARY) SET"));
+    assert_eq!(cli(&["explore", &forced, "--require-proof"]).0, FINE);
+}

@@ -34,6 +34,7 @@ mod block;
 mod clock;
 mod document;
 mod engines;
+mod fix;
 mod limits;
 mod log;
 mod notes;
@@ -86,20 +87,31 @@ pub fn answer(source: &str, options: &Options, budget: Budget, watch: &mut Watch
         watch(progress)
     };
 
-    if let Some(found) = log::find(&lines).map_err(|error| vec![error])? {
-        let mut answer = log::answer(&found, options, budget, &mut watch);
-        if let Some(proposal) = &mut answer.proposal {
-            proposal.log = Some(found.report.iter().flat_map(|line| [&line.text, "\n"]).collect());
+    let mut answer = match log::find(&lines).map_err(|error| vec![error])? {
+        Some(found) if found.is_in_transcript => {
+            let sessions = without_log(&lines, options, budget, &mut watch);
+            log::beside_transcript(&found, &lines, sessions, options)
         }
-        if source.len() > SOURCE_BYTES_MAX {
-            answer.excerpt = Some(found.rest.iter().chain(&found.report).flat_map(|line| [&line.text, "\n"]).collect());
+        Some(found) => {
+            let mut answer = log::answer(&found, options, budget, &mut watch);
+            if let Some(proposal) = &mut answer.proposal {
+                proposal.log = Some(script::text(&found.report));
+            }
+            if source.len() > SOURCE_BYTES_MAX {
+                answer.excerpt = Some(script::text(&found.rest) + &script::text(&found.report));
+            }
+            answer
         }
-        return Ok(answer);
-    }
+        None => without_log(&lines, options, budget, &mut watch)?,
+    };
+    fix::add(&mut answer, source, options, budget, &mut watch);
+    Ok(answer)
+}
 
-    let mut answer = engines::answer(&lines, options, budget, &mut watch)
-        .map_err(|errors| log::missing_log(&lines).map_or(errors, |error| vec![error]))?;
-    reading::add(&mut answer, &lines);
+fn without_log(lines: &[Line], options: &Options, budget: Budget, watch: &mut Watch) -> Result<Answer, Vec<Error>> {
+    let mut answer = engines::answer(lines, options, budget, watch)
+        .map_err(|errors| log::missing_log(lines).map_or(errors, |error| vec![error]))?;
+    reading::add(&mut answer, lines);
     Ok(answer)
 }
 

@@ -2,9 +2,9 @@
 
 use faultline_database::Statement;
 use faultline_sql::answer::Note;
-use faultline_sql::reading::{GUESSED, Proposed, Section};
+use faultline_sql::reading::{GUESSED, Proposal, Proposed, Section};
 use faultline_sql::workload::{Command, Session};
-use faultline_sql::{Answer, line_ranges};
+use faultline_sql::{Answer, NO_DEADLOCK, Verdict, line_ranges};
 use faultline_text::{Text, say};
 
 use crate::paste::{self, Read};
@@ -22,26 +22,24 @@ const HAS_GUESSED_TABLES: Text = Text::new(
 
 /// Says how the sessions in these lines were read. If anything was guessed, nothing passes.
 pub(crate) fn add(answer: &mut Answer, lines: &[Line]) {
-    let Ok(Read { workload, guesses, mut proposal }) = crate::read(lines, Some(answer.engine), answer.date) else {
-        return;
-    };
-    if !guesses.is_empty() {
-        proposal.statements.extend(workload.sessions.iter().filter(|_| workload.has_labels).filter_map(likely_commit));
-        answer.proposal = Some(proposal);
+    let Ok(read) = crate::read(lines, Some(answer.engine), answer.date) else { return };
+    if !read.guesses.is_empty() {
+        answer.proposal = Some(proposal(read));
         answer.leave_unchecked(&IS_A_GUESS);
 
         let advice = answer.findings.iter_mut().flat_map(|finding| &mut finding.advice);
-        let confirmed = advice.filter(|it| it.isolation.is_some() || !it.sql.is_empty());
+        let confirmed = advice.filter(|it| it.is_confirmed);
         for claim in confirmed.map(|it| &mut it.text).chain(&mut answer.other_engine) {
             *claim = say!("(For the guessed reading.) {claim}", "（仅针对推测的解析）{claim:#}");
         }
         return;
     }
 
-    if lines.iter().any(|line| line.text.trim() == GUESSED) {
+    if has_guessed_tables(lines) {
         answer.leave_unchecked(&HAS_GUESSED_TABLES);
     }
 
+    let workload = read.workload;
     let skipped = orm::skipped_lines(lines);
     if !workload.has_labels && skipped.is_none() {
         return;
@@ -58,6 +56,21 @@ pub(crate) fn add(answer: &mut Answer, lines: &[Line]) {
         let text = say!("Skipped, without an effect on the database: {lines}.", "{lines:#}不会改变数据库，已跳过。");
         answer.reading.push(Note::new(None, text));
     }
+}
+
+fn has_guessed_tables(lines: &[Line]) -> bool {
+    lines.iter().any(|line| line.text.trim() == GUESSED)
+}
+
+/// Whether an answer for these lines rests on a guess, and has not found a deadlock.
+pub(crate) fn is_inconclusive(answer: &Answer, lines: &[Line]) -> bool {
+    let deadlocks = answer.findings.iter().any(|it| it.property == NO_DEADLOCK && it.verdict == Verdict::Violated);
+    (answer.proposal.is_some() || has_guessed_tables(lines)) && !deadlocks
+}
+
+pub(crate) fn proposal(Read { workload, mut proposal, .. }: Read) -> Proposal {
+    proposal.statements.extend(workload.sessions.iter().filter(|_| workload.has_labels).filter_map(likely_commit));
+    proposal
 }
 
 /// Labels suggest transactions, and the comments of an exact text do not. A `COMMIT` keeps that suggestion.

@@ -67,15 +67,21 @@ pub struct Wait {
     pub is_victim: bool,
 }
 
-/// Something to do about a deadlock.
+/// Something to do about a violation.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Advice {
     pub text: Text,
+    /// Whether a complete search of the change has found no violation.
+    pub is_confirmed: bool,
     /// The level that it suggests, as a value of the option `isolation`.
     pub isolation: Option<String>,
     /// The statements that it suggests.
     pub sql: Vec<String>,
+    /// Before which commands of the workload they go: the positions of a session, and of a command in it.
+    pub places: Vec<(usize, usize)>,
+    /// The whole text with those statements. It has passed a search of its own, with [`Options::of_fix`](crate::Options::of_fix).
+    pub fixed: Option<String>,
 }
 
 /// What the worker sends during a check, and at its end.
@@ -104,7 +110,7 @@ pub struct Finding {
     pub counterexample: Option<Run>,
     /// The verdicts at the engine's other levels, weakest first.
     pub other_levels: Vec<Level>,
-    /// For a deadlock: why its locks were taken, who waits for whom, and what to do.
+    /// For a deadlock: why its locks were taken, and who waits for whom.
     pub cause: Option<Text>,
     pub cycle: Vec<Wait>,
     pub advice: Vec<Advice>,
@@ -377,6 +383,12 @@ impl Finding {
             self.remark = None;
             self.sentence = say!("Not checked. {why}", "未检查。{why:#}");
         }
+    }
+}
+
+impl Advice {
+    pub(crate) fn new(text: Text) -> Advice {
+        Advice { text, is_confirmed: false, isolation: None, sql: Vec::new(), places: Vec::new(), fixed: None }
     }
 }
 

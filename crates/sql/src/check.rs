@@ -99,7 +99,9 @@ fn answer(
         if changes.is_empty() {
             changes.extend(advice::usual_for_run(design, &trace, answer.run(&answer.findings[0])));
         }
-        answer.findings[0].advice.splice(..0, changes);
+        // The index that the run needs comes first.
+        let place = usize::from(!design.choices.other_indexes().is_empty());
+        answer.findings[0].advice.splice(place..place, changes);
     }
     Ok(answer)
 }
@@ -140,7 +142,7 @@ fn search_past_retries(
 fn explained(
     variants: &Variants,
     properties: &[Property],
-    Searched { results, origins, .. }: &Searched,
+    Searched { results, origins, with_assumed_indexes, .. }: &Searched,
     options: &Options,
 ) -> Result<Answer, Error> {
     let mut own = results.clone();
@@ -159,6 +161,15 @@ fn explained(
         if other.sessions.len() > answer.sessions.len() {
             answer.sessions = other.sessions;
         }
+    }
+
+    // A search for a logged deadlock ignores any other.
+    let assumed = with_assumed_indexes.as_ref().filter(|_| first.logged.is_none());
+    let assumed = assumed.map(|it| explain::verdicts(first, properties, it));
+    for (position, finding) in answer.findings.iter_mut().enumerate().filter(|(_, it)| it.verdict == Verdict::Violated)
+    {
+        let is_confirmed = assumed.as_ref().is_some_and(|verdicts| verdicts[position] == Verdict::Verified);
+        finding.advice.splice(..0, advice::assumed_indexes(&variants.designs[origins[position]], is_confirmed));
     }
 
     for Finding { sentence, counterexample, .. } in &mut answer.findings {

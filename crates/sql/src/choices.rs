@@ -2,11 +2,12 @@
 
 use crate::SESSIONS_MAX;
 use faultline_database::{Datum, Engine, Type};
+use faultline_link::packing::escaped;
 use faultline_text::Text;
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Choices {
     /// Whether the sessions that lack `BEGIN` run with autocommit off.
     pub(crate) assumes_begin: Option<bool>,
@@ -18,6 +19,16 @@ pub struct Choices {
     /// Whether the sessions run in the same second as the setup.
     pub(crate) shares_second: Option<bool>,
     pub(crate) rollback: Option<Rollback>,
+    /// The searches that use another index than that of the fixed rule.
+    pub(crate) indexes: Option<Vec<IndexChoice>>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct IndexChoice {
+    pub session: usize,
+    /// Counts the session's searches of a table from 0. A join has two.
+    pub search: usize,
+    pub index: String,
 }
 
 /// The order in which PostgreSQL stores the rows at the start.
@@ -53,6 +64,8 @@ const CLOCK: [(&str, bool); 2] = [("next-second", false), ("same-second", true)]
 const HEAP: [(&str, Heap); 3] =
     [("inserted", Heap::Inserted), ("ascending", Heap::Ascending), ("descending", Heap::Descending)];
 
+const BY_RULE: &str = "rule";
+
 const SECONDS_PER_DAY: u64 = 86_400;
 
 impl Choices {
@@ -68,8 +81,16 @@ impl Choices {
                 "none, or a session's letter and the number of its transaction, as in a1",
                 "none，或会话的字母加上事务的序号，例如 a1",
             )),
+            "plan" => IndexChoice::parse_all(value).map(|it| self.indexes = Some(it)).ok_or(Text::new(
+                "rule, or a session's letter, the number of its search and an index, as in a1.idx_no",
+                "rule，或会话的字母、查找的序号加上索引名，例如 a1.idx_no",
+            )),
             _ => return None,
         })
+    }
+
+    pub(crate) fn other_indexes(&self) -> &[IndexChoice] {
+        self.indexes.as_deref().unwrap_or_default()
     }
 
     /// Each as `key=value`.
@@ -81,6 +102,7 @@ impl Choices {
             pair("heap", &HEAP, self.heap),
             pair("clock", &CLOCK, self.shares_second),
             self.rollback.map(|it| format!("rollback={it}")),
+            self.indexes.as_deref().map(IndexChoice::pair),
         ];
         pairs.into_iter().flatten()
     }
@@ -99,13 +121,41 @@ fn pair<T: PartialEq>(key: &str, values: &[(&str, T)], chosen: Option<T>) -> Opt
     Some(format!("{key}={name}"))
 }
 
+/// The session with whose letter a text begins.
+fn session(text: &str) -> Option<u8> {
+    text.bytes().next()?.checked_sub(b'a').filter(|it| usize::from(*it) < SESSIONS_MAX)
+}
+
+impl IndexChoice {
+    fn parse_all(text: &str) -> Option<Vec<IndexChoice>> {
+        if text == BY_RULE { Some(Vec::new()) } else { text.split(',').map(IndexChoice::parse).collect() }
+    }
+
+    fn parse(text: &str) -> Option<IndexChoice> {
+        let (place, index) = text.split_once('.')?;
+        let search = place.get(1..)?.parse::<usize>().ok()?.checked_sub(1)?;
+        Some(IndexChoice { session: session(place)?.into(), search, index: index.to_owned() })
+    }
+
+    fn pair(all: &[IndexChoice]) -> String {
+        let list = Vec::from_iter(all.iter().map(|choice| escaped(&choice.to_string()))).join(",");
+        format!("plan={}", if all.is_empty() { BY_RULE } else { &list })
+    }
+}
+
+impl fmt::Display for IndexChoice {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(out, "{}{}.{}", char::from(b'a'.saturating_add(self.session as u8)), self.search + 1, self.index)
+    }
+}
+
 impl Rollback {
     fn parse(text: &str) -> Option<Rollback> {
         if text == "none" {
             return Some(Rollback::None);
         }
 
-        let session = text.bytes().next()?.checked_sub(b'a').filter(|it| usize::from(*it) < SESSIONS_MAX)?;
+        let session = session(text)?;
         let commit = text.get(1..)?.parse::<u8>().ok()?.checked_sub(1)?;
         Some(Rollback::Of { session, commit })
     }

@@ -76,9 +76,20 @@ impl Options {
     pub fn of_run(&self, answer: &Answer, run: &Run) -> Options {
         Options {
             engine: Some(answer.engine),
-            choices: run.variant.as_ref().map_or(self.choices, |variant| variant.choices),
+            choices: run.variant.as_ref().map_or(&self.choices, |variant| &variant.choices).clone(),
             date: answer.date.or(self.date),
             ..self.clone()
+        }
+    }
+
+    /// Those under which the [fixed text](crate::answer::Advice::fixed) of an answer's advice was searched.
+    pub fn of_fix(&self, answer: &Answer) -> Options {
+        Options {
+            engine: Some(answer.engine),
+            isolation: Some(answer.isolation),
+            faults: self.faults,
+            date: answer.date,
+            ..Options::default()
         }
     }
 
@@ -125,8 +136,8 @@ impl Options {
             _ => {
                 let line = key.strip_prefix("index.").and_then(|line| line.parse().ok()).ok_or_else(|| {
                     Error::new(say!(
-                        "SQL has no option “{key}”. Use engine, isolation, faults, index.LINE, date, begin, copies, rollback, planner, heap, clock, property or order.",
-                        "SQL 没有“{key}”选项。请使用 engine、isolation、faults、index.行号、date、begin、copies、rollback、planner、heap、clock、property 或 order。"
+                        "SQL has no option “{key}”. Use engine, isolation, faults, index.LINE, date, begin, copies, rollback, planner, plan, heap, clock, property or order.",
+                        "SQL 没有“{key}”选项。请使用 engine、isolation、faults、index.行号、date、begin、copies、rollback、planner、plan、heap、clock、property 或 order。"
                     ))
                 })?;
                 self.indexes.retain(|(other, _)| *other != line);

@@ -176,6 +176,8 @@ fn appearance(verdict: Verdict) -> (&'static str, Html) {
 /// The shown property at every level, and every property at this level.
 fn verdicts(view: &View, Shown { answer, finding, .. }: &Shown) -> Html {
     let has_verdict = Headline::of(answer, finding).verdict.is_some();
+    // A verdict is about the text and the options that were checked.
+    let is_current = view.workspace.is_current();
     let is_assertion = |finding: &Finding| ![NO_DEADLOCK, SERIALIZABLE].contains(&finding.property.as_str());
     let level = |&level: &Isolation| {
         let is_shown = level == answer.isolation;
@@ -185,7 +187,7 @@ fn verdicts(view: &View, Shown { answer, finding, .. }: &Shown) -> Html {
         chip(
             view,
             &level_title(level),
-            verdict.filter(|_| has_verdict).map(|it| qualified(it, finding)),
+            verdict.filter(|_| has_verdict && is_current).map(|it| qualified(it, finding)),
             is_shown,
             onclick,
         )
@@ -193,7 +195,8 @@ fn verdicts(view: &View, Shown { answer, finding, .. }: &Shown) -> Html {
     let property = |other: &Finding| {
         let name = other.property.clone();
         let onclick = view.scope.callback(move |_| Message::ShowProperty(name.clone()));
-        chip(view, &other.title, Some(qualified(other.verdict, other)), other.property == finding.property, onclick)
+        let verdict = is_current.then(|| qualified(other.verdict, other));
+        chip(view, &other.title, verdict, other.property == finding.property, onclick)
     };
     html! {
         <dl class="sql-verdicts">

@@ -15,10 +15,12 @@ pub(super) fn assumptions(view: &View, shown: &Shown) -> Html {
     let note = |it: &Note| note(view, it);
     let details = Text::list(answer.details());
     let is_embedded = view.app.state.frame.embedded;
-    let Options { order, properties, choices, .. } = &link.options;
-    let is_narrowed = order.is_some() || !properties.is_empty() || *choices != Choices::default();
+    let Options { order, properties, choices, indexes, .. } = &link.options;
+    let is_narrowed =
+        order.is_some() || !properties.is_empty() || !indexes.is_empty() || *choices != Choices::default();
     let widen = view.change(|options, _| {
         options.properties.clear();
+        options.indexes.clear();
         options.choices = Choices::default();
     });
     let toggle_faults = view.change(|options, _| options.faults = usize::from(options.faults == 0));

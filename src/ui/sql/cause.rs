@@ -1,4 +1,4 @@
-//! Why it deadlocks and what to try, and what the model makes of a log.
+//! Why it fails and what to try, and what the model makes of a log.
 
 use super::picture::{Picture, Subject};
 use super::workspace::{Message, Shown, View};
@@ -61,6 +61,11 @@ pub(super) fn advice(view: &View, advice: &Advice) -> Html {
                 </button>
             }
             if !advice.sql.is_empty() { <pre tabindex="0"><code>{ advice.sql.join("\n") }</code></pre> }
+            if let Some(fixed) = advice.fixed.clone().filter(|_| !view.app.state.frame.embedded) {
+                <button class="quiet" id="sql-try-fix" onclick={view.scope.callback(move |_| Message::TryFix(fixed.clone()))}>
+                    { view.say("Try it", "试一试") }
+                </button>
+            }
         </li>
     }
 }

@@ -1,7 +1,7 @@
 //! The proposed reading of a text that is not exact. The user can move its statements, and adopt it.
 
 use super::answer::with_code;
-use super::workspace::{Message, Shown, View};
+use super::workspace::{Message, Replacement, Shown, View};
 use crate::ui::playground::select::{Select, option};
 use faultline_sql::reading::{Proposal, Proposed, Section};
 use faultline_sql::{SESSIONS_MAX, Verdict};
@@ -45,17 +45,24 @@ pub(super) fn proposal(view: &View, shown: &Shown) -> Html {
     }
 }
 
-/// The way back from an adopted reading.
+/// The way back from an adopted reading or a fix.
 pub(super) fn adopted(view: &View) -> Html {
-    html! {
-        if view.workspace.original.is_some() {
-            <p id="sql-adopted" class="muted">
-                { view.say("The editor now has the reading that you chose.", "编辑器中现在是你采用的解析。") }
-                <button class="quiet" onclick={view.scope.callback(|_| Message::Restore)}>
-                    { view.say("Restore my text", "恢复原文") }
-                </button>
-            </p>
+    let text = match view.workspace.original {
+        Some((_, Replacement::Reading)) => {
+            view.say("The editor now has the reading that you chose.", "编辑器中现在是你采用的解析。")
         }
+        Some((_, Replacement::Fix)) => {
+            view.say("The editor now has the sessions with the fix.", "编辑器中现在是加上修复语句后的会话。")
+        }
+        None => return Html::default(),
+    };
+    html! {
+        <p id="sql-adopted" class="muted">
+            { text }
+            <button class="quiet" onclick={view.scope.callback(|_| Message::Restore)}>
+                { view.say("Restore my text", "恢复原文") }
+            </button>
+        </p>
     }
 }
 

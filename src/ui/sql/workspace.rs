@@ -39,7 +39,9 @@ pub enum Message {
     Move(usize, Section),
     /// Replaces the text with its proposed reading, and checks that.
     Adopt,
-    /// Undoes that.
+    /// Replaces the text with one that has an advice's statements, and checks that.
+    TryFix(String),
+    /// Undoes either.
     Restore,
     SetOptions(Options),
     /// Checks this text at another level, which the next text does not inherit.
@@ -65,12 +67,18 @@ pub struct Workspace {
     pub(super) moved: Option<Proposal>,
     /// The statement whose list gets the focus back, because a move renders it in another place.
     last_moved: Option<usize>,
-    /// The text and the options that an adopted reading has replaced, until that is edited.
-    pub(super) original: Option<Link>,
+    /// The text and the options that the page has replaced, until the new text is edited.
+    pub(super) original: Option<(Link, Replacement)>,
     /// The address that stands for the document.
     address: String,
     pub(super) area: NodeRef,
     listeners: Option<[EventListener; 2]>,
+}
+
+#[derive(Clone, Copy)]
+pub(super) enum Replacement {
+    Reading,
+    Fix,
 }
 
 /// What the page shows of an answer.
@@ -218,7 +226,17 @@ impl Workspace {
         }
 
         self.rewrite(Link::new(text, options));
-        self.original = Some(original);
+        self.original = Some((original, Replacement::Reading));
+        Some(())
+    }
+
+    fn try_fix(&mut self, text: String) -> Option<()> {
+        let original = self.document.link.clone();
+        let options = original.options.of_fix(self.current()?);
+        self.rewrite(Link::new(text, options));
+        self.original = Some((original, Replacement::Fix));
+        // The fix is for the deadlock. A worse verdict of another property is shown beside it.
+        self.property = Some(NO_DEADLOCK.to_owned());
         Some(())
     }
 
@@ -321,8 +339,14 @@ impl Component for Workspace {
                     environment::go_to(answer::ID);
                 }
             }
+            Message::TryFix(text) => {
+                if self.try_fix(text).is_some() {
+                    self.write_address(app);
+                    environment::go_to(answer::ID);
+                }
+            }
             Message::Restore => {
-                if let Some(original) = self.original.take() {
+                if let Some((original, _)) = self.original.take() {
                     self.rewrite(original);
                     self.write_address(app);
                     environment::go_to(answer::ID);

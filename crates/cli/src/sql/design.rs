@@ -8,8 +8,8 @@ use faultline_link::parsing::InputSlice;
 use faultline_link::{Address, Pair, Route, pairs};
 use faultline_picture::svg::ColourScheme;
 use faultline_scenario::program::Location;
-use faultline_sql::answer::Run;
-use faultline_sql::{Answer, Budget, Date, Error, Link, Options, Schedule};
+use faultline_sql::answer::{Advice, Run};
+use faultline_sql::{Answer, Budget, Date, Error, Link, Options, SOURCE_BYTES_MAX, Schedule};
 use faultline_text::Language;
 use std::fmt;
 use web_time::UNIX_EPOCH;
@@ -149,6 +149,13 @@ impl Design {
         design.link.options = design.link.options.of_run(answer, run);
         design.link.options.order = Some(run.order.clone()).filter(|_| answer.reproduction.is_none());
         design.to_string()
+    }
+
+    /// The link of the text with the statements that an advice suggests.
+    pub fn link_of_fix(&self, answer: &Answer, advice: &Advice) -> Option<String> {
+        let source = advice.fixed.as_ref().filter(|it| it.len() <= SOURCE_BYTES_MAX)?;
+        let link = Link::new(source, self.link.options.of_fix(answer));
+        Some(Design { link, ..self.clone() }.to_string())
     }
 }
 

@@ -94,7 +94,7 @@ fn with_common_keys(mut object: Value, absent: &[&str], searched: &Searched) -> 
 
     let note = |it: &Note| json!({ "line": it.line.map(|line| design.origin.line(line)), "message": text(&it.text) });
     let wait = |it: &Wait| json!({ "waiter": it.waiter.en, "waits": text(&it.text), "victim": it.is_victim });
-    let advice = |it: &Advice| json!({ "text": text(&it.text), "isolation": it.isolation, "sql": it.sql });
+    let advice = |it: &Advice| json!({ "text": text(&it.text), "isolation": it.isolation, "sql": it.sql, "link": design.link_of_fix(answer, it) });
     for (index, finding) in answer.findings.iter().enumerate() {
         let row = &mut object["verdicts"][index];
         let level = |level: &Level| (level_word(level.isolation), qualified(level.verdict, finding).word());
@@ -122,7 +122,7 @@ fn with_common_keys(mut object: Value, absent: &[&str], searched: &Searched) -> 
 
 fn variant(variant: &Variant) -> Value {
     let mut options = Options::default();
-    options.choices = variant.choices;
+    options.choices = variant.choices.clone();
     json!({ "condition": text(&variant.condition), "options": options.to_string() })
 }
 

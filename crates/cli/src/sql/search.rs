@@ -132,7 +132,7 @@ impl Searched {
     /// For a text that is not exact: what was guessed, and the exact SQL of that reading.
     pub fn proposal(&self) -> Option<(String, String)> {
         let proposal = self.answer.proposal.as_ref()?;
-        let purpose = if self.verdicts.has_violation() {
+        let purpose = if self.verdicts.has_violation() && !self.answer.is_only_logged() {
             "The violation is for this reading of the text:"
         } else {
             "If this reading is right, save it as a file and check that. Otherwise correct it first:"

@@ -76,11 +76,13 @@ pub(super) fn write_search(searched: &Searched, printing: Printing, out: &mut dy
             faultline_sql::NO_DEADLOCK => write_indexes(design, answer, run, text)?,
             _ => write_tables(run, text)?,
         }
-        write_cause("The cycle", &finding.cycle, finding.cause.as_ref(), &finding.advice, text)?;
+        write_cause("The cycle", &finding.cycle, finding.cause.as_ref(), text)?;
+        write_advice(design, answer, &finding.advice, text)?;
         writeln!(text, "\n    {}\n    {}", found.why, found.link)?;
     }
     if let Some((logged, _)) = answer.reproduction.as_ref().and_then(|it| it.separate()) {
-        write_cause("The logged cycle", &logged.cycle, logged.cause.as_ref(), &logged.advice, text)?;
+        write_cause("The logged cycle", &logged.cycle, logged.cause.as_ref(), text)?;
+        write_advice(design, answer, &logged.advice, text)?;
     }
     if let Some(draft) = answer.reproduction.as_ref().and_then(|it| it.draft.as_ref()) {
         write!(text, "\nTo edit the sessions, append this to the file:\n{draft}")?;
@@ -129,7 +131,8 @@ pub(super) fn write_replay(design: &Design, answer: &Answer, out: &mut dyn Write
         Some(reproduction) => writeln!(text, "{}", reproduction.text)?,
         None => {
             let mut options = Options::default();
-            options.choices = run.variant.as_ref().map_or(design.link.options.choices, |variant| variant.choices);
+            options.choices =
+                run.variant.as_ref().map_or(&design.link.options.choices, |variant| &variant.choices).clone();
             options.order = Some(run.order.clone());
             writeln!(text, "This run is {options}. `faultline explore` searches every interleaving.")?;
         }
@@ -171,23 +174,23 @@ fn write_sessions<'a>(
     Ok(())
 }
 
-fn write_cause(
-    title: &str,
-    cycle: &[Wait],
-    cause: Option<&Text>,
-    advice: &[Advice],
-    out: &mut dyn Write,
-) -> io::Result<()> {
+fn write_cause(title: &str, cycle: &[Wait], cause: Option<&Text>, out: &mut dyn Write) -> io::Result<()> {
     if cycle.is_empty() {
         return Ok(());
     }
 
     writeln!(out, "\n    {title}:")?;
     cycle.iter().try_for_each(|wait| writeln!(out, "      {}", wait.sentence()))?;
-    cause.iter().try_for_each(|cause| writeln!(out, "    {cause}"))?;
+    cause.iter().try_for_each(|cause| writeln!(out, "    {cause}"))
+}
+
+fn write_advice(design: &Design, answer: &Answer, advice: &[Advice], out: &mut dyn Write) -> io::Result<()> {
     for advice in advice {
         writeln!(out, "    {}", advice.text)?;
         advice.sql.iter().try_for_each(|sql| writeln!(out, "      {sql}"))?;
+        if let Some(link) = design.link_of_fix(answer, advice) {
+            writeln!(out, "      To try it: faultline explore '{link}'")?;
+        }
     }
     Ok(())
 }

@@ -11,6 +11,7 @@ mod plan;
 
 pub use doubt::OrderDoubt;
 pub(crate) use journal::{Execution, Journal};
+pub(crate) use plan::sampled;
 
 use crate::assignment::Assignment;
 use crate::encoding::{Encode, Encoding};
@@ -210,7 +211,8 @@ impl Block {
         own.chain(self.inner_blocks().flat_map(Block::tables)).collect()
     }
 
-    fn inner_blocks(&self) -> impl Iterator<Item = &Block> {
+    /// Those of its subqueries, also in `FROM`.
+    pub fn inner_blocks(&self) -> impl Iterator<Item = &Block> {
         self.derived_blocks().chain(self.subqueries.iter().map(|subquery| &subquery.block))
     }
 

@@ -151,7 +151,7 @@ fn propagated(conditions: &[Expression]) -> Vec<Expression> {
 }
 
 /// A condition with values of its column's type in place of what only a run knows. `None` if it is of no use to a plan.
-fn sampled(condition: &Expression, schema: &Schema, table: usize) -> Option<Expression> {
+pub(crate) fn sampled(condition: &Expression, schema: &Schema, table: usize) -> Option<Expression> {
     let is_unknown = |part: &Expression| matches!(part, Expression::Column(Column::Slot(_)) | Expression::Variable(_));
     if !condition.contains(&is_unknown) {
         return Some(condition.clone());

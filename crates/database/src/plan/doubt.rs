@@ -1,4 +1,4 @@
-//! The queries for which a server may choose a plan that takes other locks than the model's.
+//! The queries for which a server may choose a plan that is not modelled, and takes other locks.
 //!
 //! One is a wrong order in MySQL 8.4.2. For `SELECT … WHERE k IN (…) ORDER BY k DESC, id DESC LIMIT n` with more than
 //! `n` values, it reads each value forwards. The model does so only on a unique index. On another, the server takes
@@ -15,8 +15,6 @@ use crate::statement::Statement;
 pub enum Doubt {
     /// MySQL reads several indexes at once.
     IndexMerge,
-    /// This index narrows the search too.
-    OtherIndex(usize),
     /// MySQL's skip scan or loose index scan reads only parts of a covering index.
     SkipScan,
     /// MySQL 8.4.2 reads each value of `IN` forwards, despite `ORDER BY … DESC LIMIT`.
@@ -43,8 +41,8 @@ impl Plan {
         if is_mysql && may_merge(schema, query, &plan) {
             return Some(Doubt::IndexMerge);
         }
-        let mut rivals = Plan::candidates(schema, query, PRIMARY).filter(|it| is_rival(it, &plan));
-        rivals.next().map(|rival| Doubt::OtherIndex(rival.index))
+        let through = |index| Query { access: Some(Access::Index(index)), ..query.clone() };
+        Plan::rivals(schema, query).into_iter().find_map(|rival| Plan::doubt(schema, &through(rival)))
     }
 
     /// Whether PostgreSQL may as well find the rows in heap order, and that can change what it locks or returns.
@@ -64,12 +62,6 @@ impl Plan {
     pub fn scanned_index(&self) -> Option<usize> {
         (!self.is_empty() && !self.merit.finds_one_row).then_some(self.index)
     }
-}
-
-/// A planner prefers a unique lookup, and otherwise goes by its statistics.
-fn is_rival(other: &Plan, chosen: &Plan) -> bool {
-    let is_useful = other.merit.is_narrowed || other.merit.saves_sort;
-    other.index != chosen.index && is_useful && !chosen.merit.is_unique
 }
 
 fn may_skip(query: &Query, plan: &Plan) -> bool {

@@ -5,6 +5,7 @@ mod cost;
 mod doubt;
 mod order;
 mod range;
+mod rivals;
 
 pub use doubt::Doubt;
 pub(crate) use order::is_ordered_beyond;

@@ -3,7 +3,7 @@
 use faultline_database::Engine;
 
 use super::{has_timestamp, innodb, postgres};
-use crate::paste::is_fence;
+use crate::paste::{inline, is_fence};
 use crate::script::{Line, begins_any, layout, marker, transcript};
 
 /// What a log prints before its deadlock, and no SQL file has.
@@ -99,6 +99,7 @@ fn kind(line: &Line, engine: Engine) -> Kind {
         Kind::Opener
     } else if begins_any(text.trim_start(), "CREATE TABLE|ALTER TABLE|SHOW CREATE")
         || transcript::shown_definition(text).is_some()
+        || inline::has_table(text)
     {
         Kind::Definition
     } else if begins_any(text, STATEMENTS)

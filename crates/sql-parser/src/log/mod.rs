@@ -16,7 +16,7 @@ mod statement;
 mod unpack;
 mod zone;
 
-pub(crate) use reproduce::answer;
+pub(crate) use reproduce::{answer, beside_transcript};
 
 use std::ops::Range;
 
@@ -36,12 +36,14 @@ pub(crate) struct Found {
     pub numbers: Vec<u32>,
     /// The other lines.
     pub rest: Vec<Line>,
+    /// Whether it is only PostgreSQL's error among the output of its sessions, which are read from the whole text.
+    pub is_in_transcript: bool,
 }
 
 /// A deadlock, and the positions of its lines.
 type Located = (Log, Range<usize>);
 
-/// `None` if the text has no log, or only PostgreSQL's error among the output of its sessions.
+/// `None` if the text has no log, or only a part of PostgreSQL's error among the output of its sessions.
 pub(crate) fn find(written: &[Line]) -> Result<Option<Found>> {
     let lines = &unpack::cleaned(written)[..];
     let engine = if lines.iter().any(|line| innodb::is_evidence(&line.text)) {
@@ -65,12 +67,13 @@ pub(crate) fn find(written: &[Line]) -> Result<Option<Found>> {
 
     // `psql` prints the error, without the statements, in the transcript of a session.
     let has_statements = located.as_ref().is_ok_and(|(log, _)| log.parties.iter().any(|it| it.statement.is_some()));
-    if engine == Engine::Postgres && !has_statements && paste::has_sessions(lines) {
+    let is_in_transcript = engine == Engine::Postgres && !has_statements && paste::has_sessions(lines);
+    if is_in_transcript && located.is_err() {
         return Ok(None);
     }
 
     let (log, range) = located?;
-    Ok(Some(Found { log, report: logged[range].to_vec(), numbers, rest }))
+    Ok(Some(Found { log, report: logged[range].to_vec(), numbers, rest, is_in_transcript }))
 }
 
 /// What to paste instead, for a text without sessions that only mentions a deadlock.

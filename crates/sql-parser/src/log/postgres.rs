@@ -10,6 +10,7 @@ use crate::limits;
 use crate::paste::is_fence;
 use crate::refusal::{At, Result, invalid};
 use crate::script::Line;
+use crate::script::prose::is_sentence;
 
 const MESSAGES: [&str; 2] = ["deadlock detected", "检测到死锁"];
 /// The fields that follow the statements.
@@ -42,6 +43,13 @@ pub(super) fn is_evidence(line: &str) -> bool {
 /// Whether a line continues a log, although it would not make a text one.
 pub(super) fn is_report(line: &str) -> bool {
     statement_label(line).is_some() || line.contains("See server log for query details")
+}
+
+/// Whether an editor or a mail client has broken a wait, and the next line has its end.
+pub(super) fn is_wrapped(line: &str, next: &str) -> bool {
+    let count = |text: &str| waits(text, 0).len();
+    let may_be = line.len() < ACTIVITY_BYTES && line.contains("Process");
+    may_be && count(&format!("{} {}", line.trim_end(), next.trim())) > count(line) + count(next)
 }
 
 /// The process and the text after `Process 301:`.
@@ -244,9 +252,10 @@ fn printed(details: &[Line], process: &str) -> Option<PrintedStatement> {
     let later = &details[start + 1..];
     let (_, first) = statement_label(&details[start].text)?;
 
-    // Without a field after it, only an empty line can tell where a forum's prose begins.
+    // Without a field after it, the statement ends where a forum's prose begins.
     let end = later.iter().position(|line| ends_statement(line, &details[0]));
-    let end = end.or(later.iter().position(|line| line.text.is_empty()));
+    let is_prose = |line: &Line| line.text.is_empty() || !is_continued(line, &details[0]) && is_sentence(&line.text);
+    let end = end.or(later.iter().position(is_prose));
     let mut statement = PrintedStatement::default();
     statement.add(details[start].number, first.strip_prefix(' ').unwrap_or(first));
     for line in &later[..end.unwrap_or(later.len())] {

@@ -20,6 +20,11 @@ pub(super) const WITH_STAND_INS: Text = Text::new(
     "日志中没有更早的语句，模型用推测的语句得到了这个环。请把标有 -- stand-in 的每一行换成你实际执行的语句。",
 );
 
+pub(super) const WITH_GUESSES: Text = Text::new(
+    "a part of this text had to be guessed, and the search found no deadlock in that reading. Correct it, and check it as exact SQL.",
+    "这段文本有一部分只能推测，而按这种解析没有搜索到死锁。请核对并修正，再作为确切的 SQL 检查。",
+);
+
 /// Why a log is not reproduced, and the draft that was tried.
 pub(super) struct Miss {
     reason: Text,
@@ -66,10 +71,34 @@ pub(crate) fn answer(found: &Found, options: &Options, budget: Budget, watch: &m
     answer
 }
 
+/// The answer for the sessions of a transcript, unless only its deadlock error tells anything.
+pub(crate) fn beside_transcript(
+    found: &Found,
+    lines: &[Line],
+    sessions: Result<Answer, Vec<Error>>,
+    options: &Options,
+) -> Answer {
+    let reason = match sessions {
+        Ok(answer) if !reading::is_inconclusive(&answer, lines) => return answer,
+        Ok(_) => WITH_GUESSES,
+        Err(errors) => cannot_run(&errors[0].text()),
+    };
+    let mut answer = found.log.answer(options.isolation, None, not_reproduced(&reason), None);
+    reading::add(&mut answer, lines);
+    answer
+}
+
+pub(super) fn not_reproduced(reason: &Text) -> Text {
+    say!("Not reproduced: {reason}", "未能复现：{reason:#}")
+}
+
+fn cannot_run(cause: &Text) -> Text {
+    say!("the model cannot run this SQL. {cause}", "模型无法执行这段 SQL。{cause:#}")
+}
+
 impl Attempt {
     fn unreproduced(&self, Miss { reason, draft }: Miss) -> Answer {
-        let text = say!("Not reproduced: {reason}", "未能复现：{reason:#}");
-        self.log.answer(self.options.isolation, self.schema.as_ref(), text, draft)
+        self.log.answer(self.options.isolation, self.schema.as_ref(), not_reproduced(&reason), draft)
     }
 
     pub(super) fn use_schema(&mut self, schema: &Schema) {
@@ -242,7 +271,7 @@ impl Attempt {
     pub(super) fn refusal(&self, error: &Error) -> Text {
         let cause =
             if error.line.is_some_and(|line| line <= self.own_lines) { error.text() } else { error.message.clone() };
-        say!("the model cannot run this SQL. {cause}", "模型无法执行这段 SQL。{cause:#}")
+        cannot_run(&cause)
     }
 
     /// What the model lacks for this log, whatever the schema and the sessions are.

@@ -6,7 +6,7 @@ use faultline_sql::workload::Command;
 use faultline_sql::{Answer, NO_DEADLOCK, Options, SESSIONS_MAX, Verdict, Watch, Workload, check_against, level_title};
 use faultline_text::{Text, say};
 
-use super::reproduce::{Attempt, Miss, WITH_STAND_INS};
+use super::reproduce::{Attempt, Miss, WITH_GUESSES, WITH_STAND_INS, not_reproduced};
 use crate::script::begins_any;
 use crate::{engines, reading};
 
@@ -118,6 +118,10 @@ impl Attempt {
         let mut answer =
             engines::answer(&self.rest, &options, self.budget, watch).map_err(|errors| self.refusal(&errors[0]))?;
         reading::add(&mut answer, &self.rest);
+        // The deadlock has happened, and a guess must not take that answer away.
+        if reading::is_inconclusive(&answer, &self.rest) {
+            return Err(WITH_GUESSES.into());
+        }
         if self.rest.iter().any(|line| line.text.contains(STAND_IN)) {
             answer.leave_unchecked(&Text::new(
                 "The lines marked -- stand-in are guesses, so these sessions prove nothing. Replace each with your own statement.",
@@ -147,8 +151,7 @@ impl Attempt {
                 "As written, these sessions cannot deadlock, but they still run the statements that did on the server. If you have fixed that, remove the log to check the sessions alone.",
                 "按现在的写法，这些会话不会死锁，但它们仍在执行那些在数据库上发生过死锁的语句。如果你已经修复，请删除日志，单独检查这些会话。",
             ));
-            let missing = self.missing(workload);
-            let text = say!("Not reproduced: {missing}", "未能复现：{missing:#}");
+            let text = not_reproduced(&self.missing(workload));
             return Ok(self.log.beside(answer, &workload.schema, Sessions::Undecided, text));
         }
         Ok(self.log.beside(answer, &workload.schema, sessions, text))

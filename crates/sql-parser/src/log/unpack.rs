@@ -57,8 +57,11 @@ pub(super) fn without_prefixes(lines: &[Line], engine: Engine) -> Vec<Line> {
         }
     }
 
+    let mut follows_field = false;
     for line in &mut lines {
-        if let Some(quoted) = line.text.strip_prefix('"')
+        // In CSV, the mark opens the next field.
+        if !std::mem::replace(&mut follows_field, line.text.trim_end().ends_with("\","))
+            && let Some(quoted) = line.text.strip_prefix('"')
             && !quoted.contains('"')
             && is_evidence(quoted)
         {
@@ -121,24 +124,26 @@ fn without_process(line: &str) -> &str {
 /// The parts of a line keep its number.
 pub(super) fn unpacked(lines: Vec<Line>) -> Vec<Line> {
     let mut all: Vec<Line> = Vec::new();
-    let mut is_in_csv_field = false;
-    for line in lines {
+    let mut csv: Option<CsvRecord> = None;
+    for mut line in lines {
         let mut text = line.text.replace("#012", "\n").replace("#011", "\t");
-        if is_in_csv_field || text.contains(",40P01,\"") {
-            text = without_csv_quotes(&text, &mut is_in_csv_field);
+        csv = csv.filter(|record| record.goes_on_with(&text)).or_else(|| CsvRecord::beginning(&line));
+        if let Some(record) = &mut csv {
+            line.number = record.number_of(&line);
+            text = record.without_quotes(&text);
         } else if ["\\n*** ", "\\nProcess ", "\\n\\tProcess ", "\\n进程"].iter().any(|it| text.contains(it)) {
             text = unescaped(&text);
         } else if text.contains("*** ") && text.contains("RECORD LOCKS ") {
             text = with_line_breaks(&text);
         }
 
-        if let Some(lock) = all.last_mut()
-            && is_wrapped(&lock.text, &text)
+        let mut parts = text.split('\n').peekable();
+        if let Some(last) = all.last_mut()
+            && let Some(end) = parts.next_if(|end| is_wrapped(&last.text, end) || postgres::is_wrapped(&last.text, end))
         {
-            lock.text = format!("{} {}", lock.text.trim_end(), text.trim());
-            continue;
+            last.text = format!("{} {}", last.text.trim_end(), end.trim());
         }
-        for part in text.split('\n') {
+        for part in parts {
             all.push(Line { number: line.number, text: part.to_owned(), session: None });
         }
     }
@@ -156,19 +161,47 @@ fn is_wrapped(line: &str, next: &str) -> bool {
     !has_mode || next.split_whitespace().all(|word| MODE_WORDS.contains(&word))
 }
 
-/// A field of PostgreSQL's CSV log doubles its quotes, and can have several lines.
-fn without_csv_quotes(line: &str, is_in_field: &mut bool) -> String {
-    let mut text = String::new();
-    let mut letters = line.chars().peekable();
-    while let Some(letter) = letters.next() {
-        if letter != '"' || (*is_in_field && letters.next_if_eq(&'"').is_some()) {
-            text.push(letter);
-        } else {
-            text += if *is_in_field { END_OF_FIELD } else { "\n" };
-            *is_in_field = !*is_in_field;
-        }
+/// A deadlock in PostgreSQL's CSV log. A field can have several lines, and a forum can break a line between two fields.
+struct CsvRecord {
+    /// That of its first line, until the line that the server has ended first. The time and the first wait share it.
+    number: Option<u32>,
+    is_in_field: bool,
+    ends_with_comma: bool,
+}
+
+impl CsvRecord {
+    fn beginning(line: &Line) -> Option<CsvRecord> {
+        let text = format!(",{}", line.text.trim());
+        let is_first = text.contains(",40P01,\"")
+            || text.trim_end_matches(',').ends_with(",40P01")
+            || text.starts_with(",\"deadlock detected\",");
+        is_first.then_some(CsvRecord { number: Some(line.number), is_in_field: false, ends_with_comma: false })
     }
-    text
+
+    fn goes_on_with(&self, line: &str) -> bool {
+        self.is_in_field || self.ends_with_comma && line.contains('"') || line.starts_with(',')
+    }
+
+    fn number_of(&mut self, line: &Line) -> u32 {
+        self.number = self.number.filter(|_| !self.is_in_field);
+        self.number.unwrap_or(line.number)
+    }
+
+    /// A field doubles its own quotes.
+    fn without_quotes(&mut self, line: &str) -> String {
+        self.ends_with_comma = line.trim_end().ends_with(',');
+        let mut text = String::new();
+        let mut letters = line.chars().peekable();
+        while let Some(letter) = letters.next() {
+            if letter != '"' || (self.is_in_field && letters.next_if_eq(&'"').is_some()) {
+                text.push(letter);
+            } else {
+                text += if self.is_in_field { END_OF_FIELD } else { "\n" };
+                self.is_in_field = !self.is_in_field;
+            }
+        }
+        text
+    }
 }
 
 /// A batch client, a JSON log or a printed error has a whole report on one line. Only the latter two quote it.

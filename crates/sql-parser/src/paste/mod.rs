@@ -3,6 +3,8 @@
 //! A text without a guess is exact. Any other can be violated, but is never verified. So no rule here has to be right, and
 //! none may refuse a text: only the SQL can be wrong.
 
+mod columns;
+pub(crate) mod inline;
 mod schema;
 mod sessions;
 
@@ -267,7 +269,7 @@ pub(crate) fn unquoted(line: &str) -> &str {
     line
 }
 
-/// Takes the marks off quoted lines, and off a statement that is wrapped in quotation marks or backticks.
+/// Takes the marks off quoted lines, off a statement in quotation marks or backticks, and off a table in inline code.
 fn without_markup(written: &[Line], guesses: &mut Vec<Error>) -> Vec<Line> {
     let has_quotation = written.iter().any(|line| line.text.starts_with('>') && is_statement(unquoted(&line.text)));
     let mut lines = written.to_vec();
@@ -276,9 +278,10 @@ fn without_markup(written: &[Line], guesses: &mut Vec<Error>) -> Vec<Line> {
         line.text = if is_fence(text) { "```" } else { unwrapped(text).unwrap_or(text) }.to_owned();
     }
 
-    if let Some((line, _)) = lines.iter().zip(written).find(|(line, own)| line.text != own.text && !is_fence(&own.text))
-    {
-        guesses.push(invalid("The quotation marks are left out.", "已去掉引用符号。").at(line.number));
+    let changed = lines.iter().zip(written).find(|(line, own)| line.text != own.text && !is_fence(&own.text));
+    let changed = changed.map(|(line, _)| line.number);
+    if let Some(number) = changed.into_iter().chain(inline::unwrap_definitions(&mut lines)).min() {
+        guesses.push(invalid("The quotation marks are left out.", "已去掉引用符号。").at(number));
     }
     lines
 }

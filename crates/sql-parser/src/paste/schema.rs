@@ -5,16 +5,18 @@
 
 use sqlparser::tokenizer::Token;
 
+use super::columns;
 use crate::clock::CLOCKS;
 use crate::document::Entry;
 use crate::syntax::{Lexeme, Lexemes};
 
 const BEFORE_TABLE: &str = "FROM|JOIN|UPDATE|INTO";
+/// These end in such a word, but no table follows.
+const NO_TABLE: &str = "FOR UPDATE|KEY UPDATE|DO UPDATE|DISTINCT FROM";
 const COMPARISONS: &str = "=|<|>|<=|>=|<>|!=|IN|LIKE|BETWEEN";
-/// The words of a query that are no names.
-const RESERVED: &str = "SELECT|INSERT|REPLACE|UPDATE|DELETE|FROM|JOIN|INNER|INTO|SET|VALUES|VALUE|WHERE|AND|OR|NOT|IN|IS|NULL|LIKE|\
-    BETWEEN|EXISTS|AS|ON|USING|ORDER|GROUP|BY|HAVING|ASC|DESC|LIMIT|OFFSET|DISTINCT|FOR|SHARE|LOCK|MODE|NO|KEY|OF|NOWAIT|SKIP|\
-    LOCKED|IGNORE|DUPLICATE|CONFLICT|DO|NOTHING|RETURNING|CASE|WHEN|THEN|ELSE|END|TRUE|FALSE|INTERVAL|CURRENT_TIMESTAMP|EXCLUDED";
+/// What can follow a table, and is no alias.
+const AFTER_TABLE: &str = "SELECT|FROM|JOIN|INNER|STRAIGHT_JOIN|SET|VALUES|VALUE|WHERE|ON|USING|ORDER|GROUP|HAVING|LIMIT|OFFSET|\
+    FOR|LOCK|RETURNING|FORCE|USE";
 const ROWS_MAX: usize = 20;
 
 #[derive(Clone, Copy, PartialEq, PartialOrd)]
@@ -59,7 +61,16 @@ pub(super) fn draft(entries: &[Entry]) -> Option<String> {
 }
 
 fn lacks_names(lexemes: &[Lexeme]) -> bool {
-    lexemes.begin("INSERT|REPLACE") && lexemes.include("VALUES|VALUE") && !lexemes.include(") VALUES|) VALUE")
+    values_keyword(lexemes).is_some_and(|position| !lexemes[position - 1].is(")"))
+}
+
+/// The position of the word before an insert's rows. A table or a column can have that name too.
+fn values_keyword(lexemes: &[Lexeme]) -> Option<usize> {
+    let is_keyword = |position: &usize| {
+        let precedes_row = lexemes[*position].depth == 0 && lexemes[*position..].begin("VALUES (|VALUE (");
+        precedes_row && !lexemes[position - 1].is_any("INTO|.|=")
+    };
+    (1..lexemes.len()).find(is_keyword).filter(|_| lexemes.begin("INSERT|REPLACE"))
 }
 
 fn read(lexemes: &[Lexeme], tables: &mut Vec<Table>) {
@@ -67,32 +78,29 @@ fn read(lexemes: &[Lexeme], tables: &mut Vec<Table>) {
     let mut own: Vec<usize> = Vec::new();
     let mut listed = Vec::new();
     let mut search = Row::new();
-    let mut is_column = vec![true; lexemes.len()];
+    let mut columns = columns::positions(lexemes);
 
     for position in 1..lexemes.len() {
         if is(position - 1, BEFORE_TABLE)
-            && is_name(&lexemes[position])
-            && !(position > 1 && is(position - 2, "FOR|KEY|DO"))
+            && lexemes[position].word().is_some()
+            && !(position > 1 && lexemes[position - 2..].begin(NO_TABLE))
         {
             let name = if is(position + 1, ".") { position + 2 } else { position };
             let alias = name + 1 + usize::from(is(name + 1, "AS"));
             let Some(written) = lexemes.get(name) else { continue };
             let table = position_of(tables, |it| plain(&it.name).eq_ignore_ascii_case(written.value()), Table::default);
             tables[table].name.clone_from(&written.text);
-            tables[table].aliases.extend(lexemes.get(alias).filter(|it| is_name(it)).map(|it| it.value().to_owned()));
-            is_column[position..=alias.min(lexemes.len() - 1)].fill(false);
+            let alias = lexemes.get(alias).filter(|it| !it.is_any(AFTER_TABLE)).and_then(Lexeme::word);
+            tables[table].aliases.extend(alias.map(str::to_owned));
+            columns.retain(|column| *column != name);
             own.push(table);
         }
     }
     let Some(&main) = own.first() else { return };
 
     let condition = lexemes.locate("WHERE").unwrap_or(lexemes.len());
-    let values = lexemes.locate("VALUES|VALUE").filter(|_| lexemes.begin("INSERT|REPLACE"));
-    for position in (1..lexemes.len()).filter(|it| is_column[*it] && is_name(&lexemes[*it])) {
-        if is(position + 1, "(|.") || is(position - 1, "AS|OF|::") || is_literal(&lexemes[position - 1]) {
-            continue;
-        }
-
+    let values = values_keyword(lexemes);
+    for position in columns {
         let qualifier = lexemes[position.saturating_sub(2)].value();
         let is_qualified = |it: &&usize| {
             plain(&tables[**it].name) == qualifier || tables[**it].aliases.iter().any(|it| it == qualifier)
@@ -198,12 +206,11 @@ impl Table {
         for row in &self.searched {
             if row.iter().all(|it| !indexed.contains(&it.0)) {
                 indexed.push(row[0].0);
-                sql += &format!(
-                    "CREATE INDEX {}_{} ON {name} ({});\n",
-                    plain(name),
-                    plain(&self.columns[row[0].0].0),
-                    names(&[row[0].0])
-                );
+                let column = names(&[row[0].0]);
+                let index =
+                    format!("{}_{}", plain(name), plain(&column)).replace(|it: char| !it.is_alphanumeric(), "_");
+                let prefix = if index.starts_with(char::is_numeric) { "_" } else { "" };
+                sql += &format!("CREATE INDEX {prefix}{index} ON {name} ({column});\n");
             }
 
             let is_inserted = self.inserted.iter().any(|inserted| row.iter().all(|it| inserted.contains(it)));
@@ -240,10 +247,6 @@ impl Type {
             Type::Time => ("TIMESTAMP", "'2020-01-01 00:00:00'"),
         }
     }
-}
-
-fn is_name(lexeme: &Lexeme) -> bool {
-    lexeme.word().is_some() && !lexeme.is_any(RESERVED)
 }
 
 fn is_literal(lexeme: &Lexeme) -> bool {

@@ -15,7 +15,7 @@ use crate::syntax::Lexemes;
 const BEGINS: &str = "BEGIN|START TRANSACTION";
 const DEFINITIONS: &str = "CREATE TABLE|DROP TABLE";
 
-/// Where a text names its sessions, in the order in which they are tried.
+/// Where a text names its sessions.
 #[derive(Clone, Copy, PartialEq)]
 enum Style {
     /// `-- session Alice`
@@ -33,6 +33,9 @@ enum Style {
     Unnamed,
 }
 
+/// The styles that name a session on the statement's own line.
+const ON_STATEMENTS: [Style; 3] = [Style::TrailingLabels, Style::Prefixes, Style::Suffixes];
+
 /// A statement with the remarks since the one before it.
 struct Marked<'s> {
     entry: &'s Entry,
@@ -40,6 +43,10 @@ struct Marked<'s> {
     before: &'s [Remark],
     after: &'s [Remark],
     follows_gap: bool,
+    /// Whether neither it nor an earlier statement looks like a session's.
+    is_in_setup: bool,
+    /// Whether it is in the setup, and the first statement after that has a label. A sentence above it then names nothing.
+    precedes_label: bool,
     /// The word for [`Style::Numbered`].
     noun: String,
 }
@@ -67,15 +74,16 @@ impl Assignment {
         let marked = marked(script, entries);
         let prose = Vec::from_iter(script.remarks.iter().filter(|it| is_prose(it)).map(|it| it.line));
 
-        let styles = [
-            Style::Markers,
+        let mut styles = vec![Style::Markers];
+        styles.extend(ON_STATEMENTS.into_iter().filter(|style| beats_lines_above(*style, &marked)));
+        styles.extend([
             Style::Labels,
             Style::TrailingLabels,
             Style::Prefixes,
             Style::Numbered,
             Style::Suffixes,
             Style::Headings,
-        ];
+        ]);
         let mut fitting = styles.into_iter().filter_map(|style| Assignment::named(style, &marked, prose.is_empty()));
         let mut assignment = fitting.next().unwrap_or_else(|| Assignment::filled(Style::Unnamed, &marked, false));
 
@@ -248,11 +256,15 @@ impl Assignment {
             for remark in before.chain(statement.after).filter(|it| it.kind != Kind::Session) {
                 let label = marker::label(&remark.text).filter(|it| it.is_bare || remark.place == Place::Before);
                 let named = marker::read(&remark.text).ok().flatten().or(label.map(|it| Section::Session(it.name)));
+                // Above the setup, a sentence about a session may have meant to begin it.
+                let is_passed_over = statement.precedes_label && !self.has_markers();
+                let named = named.or(marker::mentioned(&remark.text).filter(|_| is_passed_over).map(Section::Session));
                 let is_ignored = match (&named, &section) {
                     (Some(Section::Session(name)), Section::Session(own)) => !marker::is_same(name, own),
                     (named, _) => named.is_some() && !statement.entry.is_inspection(),
                 };
-                if is_ignored && (remark.line >= named_on || section == Section::Setup) {
+                let is_superseded = remark.line < named_on && self.style != Style::TrailingLabels;
+                if is_ignored && (!is_superseded || section == Section::Setup) {
                     self.guess(
                         remark.line,
                         invalid(
@@ -331,22 +343,20 @@ impl Marked<'_> {
         };
         let before = self.before.iter().rev();
         let marker = before.clone().find_map(|it| Some((marker::read(&it.text).ok()??, it.line)));
-        let label = |it: &Remark| match it.kind {
-            Kind::Session => Some(it.text.clone()),
-            _ => marker::label(&it.text).filter(|it| it.is_bare).map(|it| it.name),
-        };
         let short = |it: &Remark| marker::short_name(&it.text);
 
         marker.or_else(|| match style {
             Style::Markers => first(&mut before.filter(|it| it.kind != Kind::Comment), &|it| {
                 label(it).or(marker::mentioned(&it.text))
             }),
-            Style::Labels => first(&mut before.clone(), &label)
-                .or_else(|| first(&mut before.clone(), &|it| marker::mentioned(&it.text))),
-            Style::TrailingLabels => first(&mut self.after.iter(), &|it| match marker::read(&it.text) {
-                Ok(Some(Section::Session(name))) => Some(name),
-                _ => marker::label(&it.text).map(|it| it.name),
+            Style::Labels => first(&mut before.clone(), &label).or_else(|| {
+                first(&mut before.clone().filter(|it| !self.precedes_label || it.position == self.position), &|it| {
+                    marker::mentioned(&it.text)
+                })
             }),
+            Style::TrailingLabels => {
+                first(&mut self.after.iter(), &trailing_label).or_else(|| self.name(Style::Labels))
+            }
             Style::Prefixes => first(&mut before.filter(|it| it.position == self.position), &short),
             Style::Numbered => first(&mut before.clone(), &|it| {
                 let (_, number) = marker::numbered_words(&it.text).into_iter().rfind(|(word, _)| *word == self.noun)?;
@@ -356,6 +366,11 @@ impl Marked<'_> {
             Style::Headings => first(&mut before.filter(|it| it.position < self.position).take(1), &short),
             Style::Unnamed => None,
         })
+    }
+
+    fn has_own_label(&self) -> bool {
+        self.before.iter().any(|it| it.position == self.position && label(it).is_some())
+            || self.after.iter().any(|it| trailing_label(it).is_some())
     }
 
     /// Whether a remark that is no label stands before it.
@@ -411,27 +426,72 @@ impl Progress {
     }
 }
 
+/// A label on a statement beats a sentence above it. It beats labels above too, if most statements have one.
+fn beats_lines_above(style: Style, marked: &[Marked]) -> bool {
+    let count = |test: &dyn Fn(&Marked) -> bool| marked.iter().filter(|it| test(it)).count();
+    let is_most = |named: usize| named * 2 > count(&|it| !it.is_in_setup);
+    let labelled = count(&|it| {
+        let is_named = |remark: &Remark| remark.position == it.position && marker::mentioned(&remark.text).is_some();
+        it.before.iter().any(|remark| label(remark).is_some() || is_named(remark))
+    });
+
+    if style == Style::TrailingLabels {
+        let own = count(&|it| it.after.iter().any(|remark| trailing_label(remark).is_some()));
+        let has_bare = marked.iter().flat_map(|it| it.after).any(|remark| label(remark).is_some());
+        return own > labelled && is_most(own) || labelled == 0 && has_bare;
+    }
+    // Without `BEGIN`, nothing tells names from remarks such as "blocks", so sentences that name the sessions count more.
+    let is_clear = marked.iter().any(|it| is_begin(it.entry)) || count(&|it| it.name(Style::Labels).is_some()) < 2;
+    let has_sentence = marked.iter().any(|it| matches!(it.name(Style::Labels), Some((Section::Session(_), _))));
+    labelled == 0 && has_sentence && is_clear && is_most(count(&|it| it.name(style).is_some()))
+}
+
+/// The session that a remark names, if that is all that it does.
+fn label(remark: &Remark) -> Option<String> {
+    match remark.kind {
+        Kind::Session => Some(remark.text.clone()),
+        _ => marker::label(&remark.text).filter(|it| it.is_bare).map(|it| it.name),
+    }
+}
+
+fn trailing_label(remark: &Remark) -> Option<String> {
+    match marker::read(&remark.text) {
+        Ok(Some(Section::Session(name))) => Some(name),
+        _ => marker::label(&remark.text).map(|it| it.name),
+    }
+}
+
 fn marked<'s>(script: &'s Script, entries: &'s [Entry]) -> Vec<Marked<'s>> {
     let remarks = &script.remarks;
     let noun = most_numbered(remarks);
     let mut all = Vec::new();
     let mut end = None;
+    let mut is_in_setup = true;
     for (source, entry) in script.statements.iter().zip(entries) {
         let start = remarks.partition_point(|it| Some(it.position) <= end);
         let middle = remarks.partition_point(|it| (it.position, it.place == Place::After) < (source.first, true));
         let stop = remarks.partition_point(|it| it.position <= source.last);
         let follows_gap = end.is_some_and(|end| source.first > end + 1);
         let before = &remarks[start.min(middle)..middle];
+        let after = &remarks[middle..stop];
+        is_in_setup &= !entry.may_begin_session() && after.iter().all(|it| trailing_label(it).is_none());
         all.push(Marked {
             entry,
             position: source.first,
             before,
-            after: &remarks[middle..stop],
+            after,
             follows_gap,
+            is_in_setup,
+            precedes_label: false,
             noun: noun.clone(),
         });
         end = Some(source.last);
     }
+
+    let count = all.partition_point(|it| it.is_in_setup);
+    let (setup, others) = all.split_at_mut(count);
+    let has_label = others.first().is_some_and(Marked::has_own_label);
+    setup.iter_mut().for_each(|it| it.precedes_label = has_label);
     all
 }
 

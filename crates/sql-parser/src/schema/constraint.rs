@@ -120,14 +120,15 @@ pub(super) fn read(cursor: &mut Cursor, dialect: Engine) -> Result<Option<Constr
     let mut name = name(cursor)?;
     let index_name = |cursor: &mut Cursor| (!cursor.sees("(|USING|NULLS")).then(|| cursor.name()).transpose();
     cursor.refuse("EXCLUDE USING|EXCLUDE (", Unsupported::Index)?;
-    let is_special = cursor.eat("FULLTEXT|SPATIAL");
+    let is_column = is_column_named_key(cursor);
+    let is_special = !is_column && cursor.eat("FULLTEXT|SPATIAL");
 
     let keys = [
         ("PRIMARY KEY", Strength::Primary),
         ("UNIQUE KEY|UNIQUE INDEX|UNIQUE", Strength::Unique),
         ("KEY|INDEX", Strength::Plain),
     ];
-    let strength = if is_column_named_key(cursor) { None } else { cursor.choose(&keys) };
+    let strength = if is_column { None } else { cursor.choose(&keys) };
     let rule = if let Some(strength) = strength.or(is_special.then_some(Strength::Plain)) {
         name = index_name(cursor)?.or(name);
         let key = Key::read(cursor, strength, dialect)?;
@@ -144,12 +145,12 @@ pub(super) fn read(cursor: &mut Cursor, dialect: Engine) -> Result<Option<Constr
     Ok(Some(Constraint { name, line, rule }))
 }
 
-/// PostgreSQL reserves neither `key` nor `index`: `key varchar(20)` is a column, and `KEY name (id)` an index.
+/// PostgreSQL does not reserve the words that begin MySQL's indexes: `key varchar(20)` is a column, and `KEY name (id)` an index.
 fn is_column_named_key(cursor: &Cursor) -> bool {
     let [first, second, rest @ ..] = cursor.rest() else { return false };
     let has_columns =
         rest.begin("USING") || rest.begin("(") && rest.get(1).is_some_and(|it| it.word().is_some() || it.is("("));
-    first.is_any("KEY|INDEX") && !second.is_any("(|USING") && !has_columns
+    first.is_any("KEY|INDEX|FULLTEXT|SPATIAL") && !second.is_any("(|USING|KEY|INDEX") && !has_columns
 }
 
 pub(super) fn references(cursor: &mut Cursor, columns: Vec<Name>) -> Result<Foreign> {

@@ -144,6 +144,11 @@ pub(crate) fn lines(text: &str) -> Vec<Line> {
     text.split('\n').zip(1..).map(|(text, number)| Line { number, text: text.to_owned(), session: None }).collect()
 }
 
+/// The inverse of [`lines`].
+pub(crate) fn text(lines: &[Line]) -> String {
+    lines.iter().flat_map(|line| [&line.text, "\n"]).collect()
+}
+
 /// Whether `text` begins with `phrase`, in any case, and no word continues past it.
 fn begins(text: &str, phrase: &str) -> bool {
     text.split_at_checked(phrase.len()).is_some_and(|(start, rest)| {

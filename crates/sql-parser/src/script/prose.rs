@@ -43,7 +43,7 @@ pub(super) fn is_unknown_statement(line: &str) -> bool {
 }
 
 /// Whether a line is no part of a statement, even if one is still open.
-pub(super) fn is_sentence(line: &str) -> bool {
+pub(crate) fn is_sentence(line: &str) -> bool {
     let text =
         ["--", "#", "//", "/*"].iter().fold(line, |text, opener| text.split(opener).next().unwrap_or(text)).trim();
     if text.contains([';', '；', '=', '＝']) {
@@ -97,7 +97,7 @@ pub(crate) fn quotes_statement(line: &str) -> bool {
 }
 
 /// Where the statement begins in `shell 1> BEGIN` or `Then it runs COMMIT;`.
-pub(super) fn after_marker(line: &str) -> Option<usize> {
+pub(crate) fn after_marker(line: &str) -> Option<usize> {
     for (offset, letter) in line.char_indices().take_while(|(offset, _)| *offset < MARKER_BYTES_MAX) {
         let start = offset + letter.len_utf8();
         let rest = &line[start..];

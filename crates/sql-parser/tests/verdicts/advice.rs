@@ -2,7 +2,7 @@
 
 use crate::{TABLE, answered, example, file};
 use faultline_sql::answer::Finding;
-use faultline_sql::{EXAMPLES, NO_DEADLOCK, Verdict};
+use faultline_sql::{EXAMPLES, NO_DEADLOCK, Options, Verdict};
 
 const FAMILY: &str = "CREATE TABLE p (id INT PRIMARY KEY, v INT); INSERT INTO p VALUES (1, 0); \
     CREATE TABLE c (id INT PRIMARY KEY, p_id INT, CONSTRAINT fk_p FOREIGN KEY (p_id) REFERENCES p (id));";
@@ -66,6 +66,7 @@ fn following_the_advice_ends_the_deadlock() {
                 if !advice.sql.is_empty() {
                     let locked = source.replace("BEGIN;", &format!("BEGIN; {}", advice.sql.join(" ")));
                     assert_eq!(deadlock(&locked, engine).verdict, Verdict::Verified, "{locked}");
+                    assert_eq!(deadlock(&advice.fixed.unwrap(), engine).verdict, Verdict::Verified, "{source}");
                     followed[1] += 1;
                 }
             }
@@ -123,4 +124,49 @@ fn an_upgrade_that_passes_a_waiter_deadlocks_on_older_servers() {
         let finding = deadlock(source, &format!("engine={engine}"));
         assert_eq!((finding.verdict, finding.sentence.en.contains("Older servers")), (Verdict::Verified, is_told));
     }
+}
+
+/// The text with the lock order fixed, which must pass as the page checks it.
+fn fixed(source: &str) -> String {
+    let answer = answered(source, "").unwrap();
+    let fixed = answer.findings[0].advice.iter().find_map(|it| it.fixed.clone());
+    let fixed = fixed.unwrap_or_else(|| panic!("no fix for\n{source}"));
+    let finding = deadlock(&fixed, &Options::default().of_fix(&answer).to_string());
+    assert!(finding.verdict == Verdict::Verified && !finding.has_warning(), "{}\n{fixed}", finding.sentence);
+    fixed
+}
+
+#[test]
+fn the_fix_for_lock_order_adds_its_lines_and_changes_nothing_else() {
+    let source = example("lock-order");
+    let locks = [1, 2].map(|id| format!("SELECT 1 FROM accounts WHERE id = {id} FOR UPDATE;\n")).concat();
+    assert_eq!(fixed(&source), source.replace("BEGIN;\n", &format!("BEGIN;\n{locks}")));
+}
+
+#[test]
+fn the_fix_for_lock_order_passes_however_the_sessions_are_written() {
+    let [one, two] = [1, 2].map(|id| format!("UPDATE t SET v = v + 1 WHERE id = {id};"));
+    let both =
+        |start: &str| file(TABLE, &[&format!("{start} {one} {two} COMMIT;"), &format!("{start} {two} {one} COMMIT;")]);
+    let log = include_str!("logs/postgresql-lock-order.log");
+    for source in [
+        both("BEGIN;"),
+        both("BEGIN;").replace('\n', "\r\n"),
+        both("START TRANSACTION;\n "),
+        both("SET autocommit = 0;"),
+        both(""),
+        both("BEGIN TRANSACTION; SET TRANSACTION ISOLATION LEVEL READ COMMITTED;"),
+        both(&format!("BEGIN; {one} COMMIT; BEGIN;")),
+        both("BEGIN;").replace(" t ", " `order` ").replace("id", "`key`"),
+        format!("{TABLE}\nT1> BEGIN;\nT2> BEGIN;\nT1> {one}\nT2> {two}\nT1> {two}\nT2> {one}"),
+        format!("{TABLE}\n{one} -- T1\n{two} -- T2\n{two} -- T1\n{one} -- T2"),
+        format!("{TABLE}\n| T1 | T2 |\n|-|-|\n| BEGIN; | BEGIN; |\n| {one} | {two} |\n| {two} | {one} |"),
+        format!("Why does this hang?\n{}", both("BEGIN;")),
+    ] {
+        fixed(&source);
+    }
+
+    let logged = both("BEGIN;").replace(" t ", " account ") + log;
+    let answer = answered(&fixed(&logged), "").unwrap();
+    assert!(answer.reproduction.unwrap().text.en.starts_with("Fixed"));
 }

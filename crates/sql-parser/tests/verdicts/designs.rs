@@ -24,7 +24,7 @@ fn expect(source: &str, property: &str, mysql: &str, postgres: &str) {
 
             if let Some(run) = &found.counterexample {
                 options.order = Some(run.order.clone());
-                options.choices = run.variant.as_ref().map_or(options.choices, |variant| variant.choices);
+                options.choices = run.variant.as_ref().map_or(options.choices, |variant| variant.choices.clone());
                 assert_eq!(finding(&Options::parse(&options.to_string()).unwrap()), found);
                 continue;
             }

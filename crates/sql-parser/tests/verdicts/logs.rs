@@ -466,3 +466,55 @@ fn a_level_that_avoids_the_logged_deadlock_is_a_fix() {
     assert_eq!((answer.findings[0].verdict, sessions(&answer)), (Verdict::Verified, Some(Sessions::Fixed)));
     assert!(reproduction(&answer).ends_with("which would occur at repeatable read."));
 }
+
+#[test]
+fn a_guessed_reading_never_takes_the_answer_of_a_log_away() {
+    let post = include_str!("witnesses/log-with-wrong-reading.sql");
+    // A client's error has the cycle, but no statements.
+    let (transcript, _) = post.split_once("\tProcess 12:").unwrap();
+    let without_schema = &post[post.find("-- session").unwrap()..];
+    let adopted = answered(without_schema, "").unwrap().proposal.unwrap().sql();
+
+    for text in [post, transcript, without_schema, &adopted, &transcript.replace("taken = 1", "taken = f(1)")] {
+        let answer = answered(text, "").unwrap();
+        assert!(answer.headline().unwrap().sentence.en.starts_with("Yes: in this log"), "{text}");
+        assert!(answer.is_only_logged() && reproduction(&answer).starts_with("Not reproduced"), "{text}");
+    }
+    assert!(answered(post, "").unwrap().proposal.is_some_and(|it| it.log.is_some()));
+}
+
+#[test]
+fn a_schema_in_inline_code_is_read_on_either_side_of_a_log() {
+    let answer = answered(include_str!("witnesses/inline-schema.sql"), "").unwrap();
+    assert!(!reproduction(&answer).contains("schema"), "{}", reproduction(&answer));
+
+    let log = read("mysql-8.4-gap.log");
+    let sentence = format!("The table is `{}`, as usual.\n", read("gap.sql").trim_end().trim_end_matches(';'));
+    for text in [format!("{sentence}{log}"), format!("{log}{sentence}")] {
+        let answer = answered(&text, "").unwrap();
+        assert!(!answer.is_only_logged(), "{}", reproduction(&answer));
+    }
+}
+
+#[test]
+fn a_wrapped_log_has_the_same_statements() {
+    let answer = answered(include_str!("witnesses/wrapped-csv.log"), "").unwrap();
+    assert_eq!(statements(&answer), ["update seats set taken = $1 where id = $2"; 2]);
+    assert!(answer.origin.unwrap().en.contains("2026-03-01 10:00:00"));
+
+    let csv = read("postgresql-text-csv.log");
+    let text = read("postgresql-text.log");
+    let expected = answered(&csv, "").unwrap();
+    for saved in [
+        csv.replace(",\"", ",\n\""),
+        csv.replace("\",", "\"\n,"),
+        csv.replace("ERROR,", "ERROR,\n"),
+        csv[csv.find("\"deadlock detected").unwrap()..].to_owned(),
+        csv.replace("blocked by ", "blocked by\n"),
+        text.replace("waits for ", "waits for\n"),
+        text[..text.find("'page:home'").unwrap()].to_owned() + "'page:home'\n",
+    ] {
+        let answer = answered(&format!("{saved}So the two block each other.\n"), "").unwrap();
+        assert_eq!(statements(&answer), statements(&expected), "{saved}");
+    }
+}

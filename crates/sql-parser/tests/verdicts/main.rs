@@ -5,6 +5,7 @@ mod answers;
 mod caveats;
 mod designs;
 mod doubts;
+mod indexes;
 mod layouts;
 mod links;
 mod log_values;

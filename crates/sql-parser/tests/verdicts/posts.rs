@@ -265,3 +265,112 @@ fn a_mistake_in_a_statement_is_still_an_error() {
         assert!(error.line == Some(7) && error.message.en.contains(cause), "{error}");
     }
 }
+
+#[test]
+fn a_label_on_a_statement_beats_a_sentence_above_it() {
+    let answer = read(include_str!("witnesses/sentence-before-labels.sql"));
+    assert!(answer.headline().unwrap().sentence.en.contains("lost update"));
+
+    let layouts = [
+        "BEGIN; -- T1\nBEGIN; -- T2\n{1}; -- T1\n{2}; -- T2\n{2}; -- T1, waits\n{1}; -- T2",
+        "BEGIN; -- T1 begins\nBEGIN; -- T2 too\n{1}; -- T1 locks\n{2}; -- T2 locks\n{2}; -- T1 waits\n{1}; -- T2 fails",
+        "BEGIN; -- web\nBEGIN; -- cron\n{1}; -- web\n{2}; -- cron\n{2}; -- web\n{1}; -- cron",
+        "ann> BEGIN;\nbob> BEGIN;\nann> {1};\nbob> {2};\nann> {2};\nbob> {1};",
+        "T1> BEGIN;\nT2> BEGIN;\nT1> {1};\nT2> {2};\nT1> {2};\nT2> {1};",
+    ];
+    for layout in layouts {
+        for sentence in ["Two transactions, T1 and T2, run.", "-- T1 and T2 both update", "事务A和事务B同时执行："]
+        {
+            for position in [1, 2, 5] {
+                let text = filled(&format!("{{0}}\n{layout}"), 2);
+                let mut lines = Vec::from_iter(text.lines());
+                lines.insert(position, sentence);
+                let text = lines.join("\n");
+                let answer = read(&text);
+                assert_eq!((answer.sessions.len(), answer.findings[0].verdict), (2, Verdict::Violated), "{text}");
+            }
+        }
+    }
+}
+
+#[test]
+fn sentences_name_the_statements_that_have_no_label() {
+    let post = "{0}\nFirst T1 runs:\nBEGIN;\n{1};\nThen T2 runs:\nBEGIN;\n{2};\n{2}; -- T1\n{1}; -- T2";
+    assert_eq!(read(&filled(post, 2)).findings[0].verdict, Verdict::Violated);
+}
+
+#[test]
+fn a_label_or_a_sentence_that_is_passed_over_lets_nothing_pass() {
+    for post in [
+        "{0}\nT2:\nBEGIN; -- T1\n{1}; -- T1\nBEGIN; -- T2\n{1}; -- T2",
+        "{0}\n-- and here T1 adds a row\nINSERT INTO t VALUES (3, 0);\nT2> {1};\nT1> {1};",
+    ] {
+        assert!(!has_pass(&read(&filled(post, 2))), "{post}");
+    }
+}
+
+/// The schema with which a text runs once.
+fn drafted(text: &str) -> String {
+    let outcome = faultline_sql_parser::answer(text, &Options::parse("order=a").unwrap(), one_level(), &mut |_| None);
+    outcome.unwrap_or_else(|errors| panic!("{}\n{text}", errors[0])).proposal.unwrap().guessed_schema.unwrap()
+}
+
+#[test]
+fn any_name_can_be_a_column_of_a_drafted_table() {
+    let names = "no value key mode share lock skip locked nowait of do nothing duplicate conflict end offset ignore replace \
+        excluded index spatial fulltext status date user count 编号 `order` `from`";
+    for name in names.split(' ').chain(["`unit price`"]) {
+        let text = format!(
+            "-- session A\nSELECT {name} FROM t WHERE {name} = 1 FOR UPDATE; INSERT INTO t (id, {name}) VALUES (1, 9); \
+            UPDATE t SET {name} = {name} * 2 WHERE id > 0 AND t.{name} = 2;"
+        );
+        let schema = drafted(&text);
+        assert!(schema.starts_with(&format!("CREATE TABLE t (id BIGINT, {name} BIGINT, PRIMARY")), "{schema}");
+    }
+}
+
+#[test]
+fn no_keyword_is_drafted_as_a_column() {
+    for sql in [
+        "SELECT * FROM t WHERE id = 1 AND value IS NOT NULL ORDER BY value DESC LIMIT 1 FOR UPDATE SKIP LOCKED",
+        "SELECT DISTINCT value FROM t x WHERE x.id NOT IN (1, 2) LOCK IN SHARE MODE",
+        "SELECT value FROM t WHERE id BETWEEN 1 AND 2 FOR NO KEY UPDATE OF t NOWAIT",
+        "INSERT INTO t (id, value) VALUE (1, 2) ON DUPLICATE KEY UPDATE value = VALUES(value)",
+        "INSERT INTO t (id) VALUES (1) ON CONFLICT (id) DO UPDATE SET value = EXCLUDED.value RETURNING id",
+        "INSERT IGNORE INTO t SET id = 1, value = 2",
+        "UPDATE t SET value = CASE WHEN id > 1 THEN -1 ELSE NULL END WHERE NOT id = 2",
+    ] {
+        let schema = drafted(&format!("-- session A\n{sql};"));
+        assert!(schema.starts_with("CREATE TABLE t (id BIGINT, value BIGINT, PRIMARY"), "{sql}: {schema}");
+    }
+}
+
+#[test]
+fn the_sessions_of_the_readme_deadlock_without_their_schema() {
+    let session = |no| {
+        format!(
+            "BEGIN; SELECT * FROM orders WHERE no = {no} FOR UPDATE; INSERT INTO orders (no) VALUES ({no}); COMMIT;"
+        )
+    };
+    assert_eq!(read(&crate::file("", &[&session(13), &session(17)])).findings[0].verdict, Verdict::Violated);
+}
+
+#[test]
+fn a_table_is_read_from_inline_code_and_a_suggested_index_is_not() {
+    let sessions =
+        "Session 1:\nBEGIN;\n{1};\n{2};\nSession 2:\nBEGIN;\n{2};\n{1};\nWould `CREATE INDEX by_v ON t (v)` help?";
+    let rows = "INSERT INTO t VALUES (1, 1), (2, 2)";
+    for setup in [
+        format!("Create the table with `CREATE TABLE t (id INT PRIMARY KEY, v INT)`, with `{rows}` as rows."),
+        format!("表结构是`CREATE TABLE `t` (`id` INT PRIMARY KEY, `v` INT COMMENT 'a`b')`，数据是`{rows}`。"),
+        format!("It's ``CREATE TABLE `t` (`id` INT PRIMARY KEY, v INT);`` here.\n{rows};"),
+        format!("`CREATE TABLE `t` (\n  `id` INT,\n`v` INT,\n  PRIMARY KEY (`id`)\n) ENGINE=InnoDB`\n{rows};"),
+        format!("We ran `CREATE TABLE` (once) and `CREATE TABLE t (id INT PRIMARY KEY, v INT)`\n{rows};"),
+    ] {
+        let text = filled(&format!("{setup}\n{sessions}"), 2);
+        let answer = read(&text);
+        assert_eq!(adopted(&answer, &text).findings[0].verdict, Verdict::Violated, "{text}");
+        let proposal = answer.proposal.unwrap();
+        assert!(proposal.guessed_schema.is_none() && !proposal.sql().contains("by_v"), "{}", proposal.sql());
+    }
+}

@@ -3,9 +3,9 @@
 use super::caveat::Caveats;
 use super::words;
 use crate::answer::{Note, Plan};
-use crate::run::{Design, Trace, access_name, join_orders};
+use crate::run::{Design, Trace, access_name, index_name, join_orders};
 use crate::search::{Conclusion, Results};
-use crate::variants::{is_run_twice, likely_scans};
+use crate::variants::{OpenSearch, decisive_searches, is_run_twice, likely_scans};
 use crate::workload::Command;
 use faultline_database::{self as database, Access, Action, Block, Engine, Isolation, Mode, Query, Statement};
 use faultline_text::{Text, counted, grouped, say};
@@ -115,6 +115,7 @@ pub(super) fn notes(design: &Design, alone: &[Trace], caveats: &Caveats) -> Vec<
         notes.extend(alone.iter().filter_map(|trace| intention_locks(design, trace)));
         notes.extend(predicate_locks(design));
         notes.extend(likely_scans(design).into_iter().map(|(session, it)| likely_scan(design.command(session, it))));
+        notes.extend(decisive_searches(design).map(|search| other_indexes(design, search)));
     }
     notes
 }
@@ -154,6 +155,16 @@ fn own_level(command: &Command) -> Option<Note> {
         "SQL 在这里指定了 {level}，不受所选隔离级别的影响。"
     );
     Some(Note::new(Some(command.line), text))
+}
+
+fn other_indexes(design: &Design, search: &OpenSearch) -> Note {
+    let table = &design.schema().tables[search.table];
+    let names = Text::list(search.rivals.iter().map(|rival| words::verbatim(index_name(table, *rival))));
+    let text = say!(
+        "The server may also use {names} here. To list those locks, choose the index that EXPLAIN shows.",
+        "数据库在这里也可能使用{names:#}。要查看那种情况下的锁，请选择 EXPLAIN 显示的索引。"
+    );
+    Note::new(Some(design.command(search.session, search.command).line), text)
 }
 
 /// A single session's locks are listed for the assumed index only.

@@ -3,11 +3,11 @@
 use super::assumptions::bound_statements;
 use super::words;
 use crate::answer::Note;
-use crate::run::{Design, Trace, index_name};
+use crate::run::{Design, Trace};
 use crate::workload::{Command, Source};
 use faultline_database::{
     Action, Collation, Column, Datum, Definition, Doubt, Engine, Expression, Isolation, OrderDoubt, PRIMARY, Plan,
-    Query, Schema, Statement, Table, Type,
+    Query, Schema, Statement, Type,
 };
 use faultline_text::{Text, say};
 use std::cell::RefCell;
@@ -39,7 +39,7 @@ fn plan_doubt(schema: &Schema, statement: &Statement) -> Option<Text> {
         if !matches!(query.action, Action::Insert(..))
             && let Some(doubt) = Plan::doubt(schema, query)
         {
-            return Some(about_plan(doubt, &schema.tables[query.table]));
+            return Some(about_plan(doubt));
         }
     }
 
@@ -88,19 +88,12 @@ fn about_order(doubt: OrderDoubt) -> Text {
     }
 }
 
-fn about_plan(doubt: Doubt, table: &Table) -> Text {
+fn about_plan(doubt: Doubt) -> Text {
     match doubt {
         Doubt::IndexMerge => Text::new(
             "MySQL may use an index merge here, which takes other locks and is not modelled. If EXPLAIN shows index_merge, use FORCE INDEX or a composite index, or split an OR into separate statements.",
             "MySQL 在这里可能使用索引合并，它加的锁不同，而且没有建模。如果 EXPLAIN 显示 index_merge，请使用 FORCE INDEX 或联合索引，或把 OR 拆成多条语句。",
         ),
-        Doubt::OtherIndex(index) => {
-            let name = words::verbatim(index_name(table, index));
-            say!(
-                "The server may use {name} here, which takes other locks. Choose the index that EXPLAIN shows.",
-                "数据库在这里可能使用{name:#}，它加的锁不同。请选择 EXPLAIN 显示的索引。"
-            )
-        }
         Doubt::SkipScan => Text::new(
             "MySQL may use a skip scan or a loose index scan here, which takes other locks and is not modelled. Check EXPLAIN.",
             "MySQL 在这里可能使用跳跃扫描或松散索引扫描，它加的锁不同，而且没有建模。请检查 EXPLAIN。",
@@ -167,7 +160,8 @@ fn locks_in_order(design: &Design, query: &Query, column: &Column) -> bool {
     }
 
     let plan = Plan::of(schema, query);
-    plan.scanned_index().is_some_and(is_in) && (is_innodb || !plan.is_full_scan())
+    let is_scanned = plan.scanned_index().is_some_and(is_in) && (is_innodb || !plan.is_full_scan());
+    is_scanned || Plan::rivals(schema, query).into_iter().any(is_in)
 }
 
 fn mentions(expression: &Expression, column: &Column) -> bool {

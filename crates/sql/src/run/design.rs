@@ -5,6 +5,7 @@ use crate::choices::Choices;
 use crate::error::Error;
 use crate::log::Sought;
 use crate::options::Options;
+use crate::variants::OpenSearch;
 use crate::workload::{Command, Session, Setup, Workload};
 use faultline_database::{
     Access, Action, Block, Database, Datum, Engine, Expression, Initial, JoinOrder, PRIMARY, Plan, Rows, Schema,
@@ -30,6 +31,8 @@ pub(crate) struct Design<'w> {
     pub checks_row_counts: bool,
     /// If there is a log, only a deadlock like its own counts.
     pub logged: Option<Sought<'w>>,
+    /// Where the server has a choice of indexes.
+    pub open_searches: Vec<OpenSearch>,
     pub choices: Choices,
     /// What those choices assume, as clauses.
     pub conditions: Vec<Text>,
@@ -57,7 +60,8 @@ impl<'w> Design<'w> {
             handles_errors: false,
             checks_row_counts: false,
             logged: None,
-            choices: options.choices,
+            choices: options.choices.clone(),
+            open_searches: Vec::new(),
             conditions: Vec::new(),
             setup_sql: workload.setup_sql.clone(),
             settings_sql: Vec::new(),
@@ -89,6 +93,13 @@ impl<'w> Design<'w> {
 
     pub fn name(&self, session: usize) -> &str {
         &self.sessions[session].name
+    }
+
+    /// A name for SQL. Quotes can change its case, so it needs them exactly if the setup has them.
+    pub fn spelt(&self, name: &str) -> String {
+        let quote = if self.schema().engine == Engine::InnoDb { "`" } else { "\"" };
+        let quoted = format!("{quote}{}{quote}", name.replace(quote, &quote.repeat(2)));
+        if self.setup_sql.iter().any(|sql| sql.contains(&quoted)) { quoted } else { name.to_owned() }
     }
 
     pub fn command(&self, session: usize, command: usize) -> &Command {

@@ -67,11 +67,11 @@ fn means_transactions(workload: &Workload) -> bool {
         && workload.sessions.iter().any(|own| assumed_transactions(workload, own).iter().any(|it| is_more(own, it)))
 }
 
-pub(super) fn likeliest(workload: &Workload, choices: Choices) -> Choices {
-    Choices { assumes_begin: choices.assumes_begin.or(means_transactions(workload).then_some(true)), ..choices }
+pub(super) fn likeliest(workload: &Workload, choices: &Choices) -> Choices {
+    Choices { assumes_begin: choices.assumes_begin.or(means_transactions(workload).then_some(true)), ..choices.clone() }
 }
 
-pub(super) fn autocommit(design: &Design, given: Choices) -> Vec<Choices> {
+pub(super) fn autocommit(design: &Design, given: &Choices) -> Vec<Choices> {
     let workload = design.workload;
     // In a transaction, even one statement can be rolled back after others have come to wait for it.
     let may_roll_back = suggests_transactions(workload)
@@ -80,7 +80,7 @@ pub(super) fn autocommit(design: &Design, given: Choices) -> Vec<Choices> {
     if given.assumes_begin.is_some() || !(means_transactions(workload) || may_roll_back) {
         return Vec::new();
     }
-    vec![Choices { assumes_begin: Some(design.choices.assumes_begin.is_none()), ..design.choices }]
+    vec![Choices { assumes_begin: Some(design.choices.assumes_begin.is_none()), ..design.choices.clone() }]
 }
 
 pub(super) fn assume_begin(design: &mut Design) {
@@ -111,8 +111,8 @@ pub(crate) fn is_run_twice(design: &Design) -> bool {
     design.sessions.len() == 1 && design.choices.has_copy.is_none() && design.commands().any(writes)
 }
 
-pub(super) fn copies(design: &Design, _: Choices) -> Vec<Choices> {
-    Vec::from_iter(is_run_twice(design).then_some(Choices { has_copy: Some(true), ..design.choices }))
+pub(super) fn copies(design: &Design, _: &Choices) -> Vec<Choices> {
+    Vec::from_iter(is_run_twice(design).then_some(Choices { has_copy: Some(true), ..design.choices.clone() }))
 }
 
 pub(super) fn copy(design: &mut Design) -> Result<(), Error> {
@@ -140,7 +140,7 @@ fn commits(design: &Design, session: usize) -> Vec<usize> {
 }
 
 /// A rollback matters if its writes were read, or if two sessions can go on after it.
-pub(super) fn rollbacks(design: &Design, given: Choices) -> Vec<Choices> {
+pub(super) fn rollbacks(design: &Design, given: &Choices) -> Vec<Choices> {
     if given.rollback.is_some() || design.sessions.len() == 1 {
         return Vec::new();
     }
@@ -153,7 +153,7 @@ pub(super) fn rollbacks(design: &Design, given: Choices) -> Vec<Choices> {
             let mut transaction = (0..position).rev().take_while(|it| design.is_in_transaction(session.into(), *it));
             let goes_on = commands[position..].iter().any(|it| it.query().is_some());
             if (always_matters || goes_on) && transaction.any(|it| writes(&commands[it])) {
-                all.push(Choices { rollback: Some(Rollback::Of { session, commit }), ..design.choices });
+                all.push(Choices { rollback: Some(Rollback::Of { session, commit }), ..design.choices.clone() });
             }
         }
     }

@@ -4,9 +4,11 @@
 //! property passes only if it holds in every variant that applies. Those that assume least are searched first.
 
 mod application;
+mod indexes;
 mod server;
 
 pub(crate) use application::is_run_twice;
+pub(crate) use indexes::{OpenSearch, decisive_searches};
 pub(crate) use server::likely_scans;
 
 use crate::answer::{Variant, Verdict};
@@ -27,13 +29,13 @@ const VARIANTS_MAX: usize = 64;
 /// Something that a text leaves open.
 struct Kind {
     /// The variants that differ from a design in this respect, unless the given choices settle it.
-    alternatives: fn(&Design, Choices) -> Vec<Choices>,
+    alternatives: fn(&Design, &Choices) -> Vec<Choices>,
     /// What searching them adds.
     coverage: Text,
 }
 
 /// Whether one applies may depend on those before it.
-const KINDS: [Kind; 6] = [
+const KINDS: [Kind; 7] = [
     Kind {
         alternatives: application::autocommit,
         coverage: Text::new("autocommit on and off", "autocommit 开启和关闭"),
@@ -53,6 +55,10 @@ const KINDS: [Kind; 6] = [
         alternatives: application::rollbacks,
         coverage: Text::new("one transaction that rolls back at its end", "某个事务在最后回滚"),
     },
+    Kind {
+        alternatives: indexes::combinations,
+        coverage: Text::new("the other indexes that the server may choose", "数据库可能选择的其他索引"),
+    },
 ];
 
 #[derive(Clone)]
@@ -71,11 +77,13 @@ pub(crate) struct Searched {
     /// For each property, the position of the variant that violates it, or else 0.
     pub origins: Vec<usize>,
     pub has_serialization_failure: bool,
+    /// The results before the first variant with another index, if one was reached. Those variants come last.
+    pub with_assumed_indexes: Option<Results>,
 }
 
 /// The design for exactly these options. A choice that is absent leaves the text as it is written.
 pub(crate) fn design<'w>(workload: &'w Workload, options: &Options) -> Result<Design<'w>, Error> {
-    let in_same_second = server::in_same_second(workload, options.choices);
+    let in_same_second = server::in_same_second(workload, &options.choices);
     let mut design = Design::literal(in_same_second.unwrap_or(workload), options)?;
     if in_same_second.is_some() {
         server::share_second(&mut design);
@@ -84,8 +92,9 @@ pub(crate) fn design<'w>(workload: &'w Workload, options: &Options) -> Result<De
     application::assume_begin(&mut design);
     design.complete();
     server::reorder_heap(&mut design);
-    server::scan_tables(&mut design);
     application::copy(&mut design)?;
+    indexes::use_indexes(&mut design)?;
+    server::scan_tables(&mut design);
     application::roll_back(&mut design)?;
     Ok(design)
 }
@@ -95,7 +104,8 @@ pub(crate) fn of(design: &Design) -> Option<Variant> {
     let (first, others) = design.conditions.split_first()?;
     let all = others.iter().fold(first.clone(), |all, next| say!("{all}, and that {next}", "{all:#}，并且{next:#}"));
     Some(Variant {
-        choices: design.choices, condition: say!("This run assumes that {all}.", "这次运行假定{all:#}。")
+        choices: design.choices.clone(),
+        condition: say!("This run assumes that {all}.", "这次运行假定{all:#}。"),
     })
 }
 
@@ -103,7 +113,7 @@ impl<'w> Variants<'w> {
     /// All that apply and that the options leave open.
     pub fn of(workload: &'w Workload, options: &Options) -> Result<Variants<'w>, Error> {
         let with = |choices| design(workload, &Options { choices, ..options.clone() });
-        let first = with(application::likeliest(workload, options.choices))?;
+        let first = with(application::likeliest(workload, &options.choices))?;
 
         // Each with the number of choices in which it differs from the first.
         let mut all = vec![(0, first)];
@@ -113,7 +123,7 @@ impl<'w> Variants<'w> {
             let count = all.len();
             for position in 0..count {
                 let distance = all[position].0 + 1;
-                for choices in (kind.alternatives)(&all[position].1, options.choices) {
+                for choices in (kind.alternatives)(&all[position].1, &options.choices) {
                     match (all.len() < VARIANTS_MAX).then(|| with(choices)) {
                         Some(Ok(design)) => all.push((distance, design)),
                         _ => is_complete = false,
@@ -123,14 +133,17 @@ impl<'w> Variants<'w> {
             coverage.extend((all.len() > count).then_some(kind.coverage));
         }
 
-        all.sort_by_key(|(distance, _)| *distance);
+        all.sort_by_key(|(distance, design)| (design.choices.other_indexes().len(), *distance));
         Ok(Variants { designs: all.into_iter().map(|(_, design)| design).collect(), is_complete, coverage })
     }
 
     /// The one in which to check a given run: that of the options, unless only another allows its moves.
     pub fn of_run(workload: &'w Workload, options: &Options, schedule: &Schedule) -> Result<Variants<'w>, Error> {
-        let choices =
-            if schedule.0.is_empty() { application::likeliest(workload, options.choices) } else { options.choices };
+        let choices = if schedule.0.is_empty() {
+            application::likeliest(workload, &options.choices)
+        } else {
+            options.choices.clone()
+        };
         let mut own = design(workload, &Options { choices, ..options.clone() })?;
 
         let allows = |design: &Design| Trace::shown(design, schedule).is_ok();
@@ -156,6 +169,10 @@ impl<'w> Variants<'w> {
             if searched.results.is_stopped || searched.results.is_out_of_memory {
                 searched.leave_undecided();
                 break;
+            }
+
+            if design.choices.indexes != first.choices.indexes && searched.with_assumed_indexes.is_none() {
+                searched.with_assumed_indexes = Some(searched.results.clone());
             }
 
             let is_open = |it: &usize| searched.results.conclusions[*it].verdict() != Verdict::Violated;
@@ -190,7 +207,14 @@ impl<'w> Variants<'w> {
             let list = Text::list(self.coverage.iter().cloned());
             scope = say!(" The search also tries {list}.", "搜索还会尝试这些情况：{list:#}。");
         }
-        let fixed = Vec::from_iter(options.choices.pairs()).join(", ");
+        if !self.is_complete {
+            scope = say!(
+                "{scope} Some of these variants were left out, because the limit is {VARIANTS_MAX}. Use fewer statements, or force the indexes that EXPLAIN shows.",
+                "{scope:#}这些情况的组合最多搜索 {VARIANTS_MAX} 种，因此有一部分没有搜索。请减少语句，或指定 EXPLAIN 显示的索引。"
+            );
+        }
+        let indexes = options.indexes.iter().map(|(line, name)| format!("index.{line}={name}"));
+        let fixed = Vec::from_iter(indexes.chain(options.choices.pairs())).join(", ");
         if !fixed.is_empty() {
             scope = say!("{scope} The options limit it to {fixed}.", "{scope:#}选项把范围限定为 {fixed}。");
         }
@@ -209,7 +233,12 @@ impl Searched {
     pub fn of(results: Results) -> Searched {
         let [serialization_failure, ..] = &results.examples;
         let has_serialization_failure = serialization_failure.is_some();
-        Searched { origins: vec![0; results.conclusions.len()], has_serialization_failure, results }
+        Searched {
+            origins: vec![0; results.conclusions.len()],
+            has_serialization_failure,
+            results,
+            with_assumed_indexes: None,
+        }
     }
 
     /// `properties` has the position of each property that the variant was searched for.

@@ -37,9 +37,9 @@ pub(crate) fn likely_scans(design: &Design) -> Vec<(usize, usize)> {
     scans
 }
 
-pub(super) fn planners(design: &Design, given: Choices) -> Vec<Choices> {
+pub(super) fn planners(design: &Design, given: &Choices) -> Vec<Choices> {
     let applies = given.plans_by_cost.is_none() && !likely_scans(design).is_empty();
-    Vec::from_iter(applies.then_some(Choices { plans_by_cost: Some(true), ..design.choices }))
+    Vec::from_iter(applies.then_some(Choices { plans_by_cost: Some(true), ..design.choices.clone() }))
 }
 
 pub(super) fn scan_tables(design: &mut Design) {
@@ -86,7 +86,7 @@ fn ordered_tables(design: &Design) -> BTreeSet<usize> {
 }
 
 /// An update moves a row, so any two rows of a table in use may be stored in either order.
-pub(super) fn heaps(design: &Design, given: Choices) -> Vec<Choices> {
+pub(super) fn heaps(design: &Design, given: &Choices) -> Vec<Choices> {
     let tables = ordered_tables(design);
     if given.heap.is_some() || tables.is_empty() {
         return Vec::new();
@@ -94,7 +94,7 @@ pub(super) fn heaps(design: &Design, given: Choices) -> Vec<Choices> {
 
     let is_ascending = |table: &usize| design.database.versions(*table) == design.database.committed(*table);
     let heaps = [Heap::Descending].into_iter().chain((!tables.iter().all(is_ascending)).then_some(Heap::Ascending));
-    heaps.map(|heap| Choices { heap: Some(heap), ..design.choices }).collect()
+    heaps.map(|heap| Choices { heap: Some(heap), ..design.choices.clone() }).collect()
 }
 
 pub(super) fn reorder_heap(design: &mut Design) {
@@ -110,7 +110,7 @@ pub(super) fn reorder_heap(design: &mut Design) {
         if heap == Heap::Descending {
             rows[table].reverse();
         }
-        let sql = reordering_sql(&schema.tables[table], heap, &design.setup_sql);
+        let sql = reordering_sql(design, &schema.tables[table], heap);
         design.setup_sql.extend(sql);
     }
     let mut database = Database::new(schema.clone(), &rows);
@@ -129,13 +129,8 @@ pub(super) fn reorder_heap(design: &mut Design) {
 }
 
 /// What gives a real server that heap.
-fn reordering_sql(table: &Table, heap: Heap, setup: &[String]) -> Vec<String> {
-    // Quotes change the case of a name, so it needs them exactly if the setup has them.
-    let spelt = |name: &str| {
-        let quoted = format!("\"{}\"", name.replace('"', "\"\""));
-        if setup.iter().any(|sql| sql.contains(&quoted)) { quoted } else { name.to_owned() }
-    };
-    let name = spelt(&table.name);
+fn reordering_sql(design: &Design, table: &Table, heap: Heap) -> Vec<String> {
+    let name = design.spelt(&table.name);
     let direction = if heap == Heap::Descending { " DESC" } else { "" };
     if table.has_hidden_key() {
         return vec![format!(
@@ -145,7 +140,7 @@ fn reordering_sql(table: &Table, heap: Heap, setup: &[String]) -> Vec<String> {
     }
 
     let key = table.indexes()[PRIMARY].columns.iter().filter_map(|column| table.definition(column));
-    let key = Vec::from_iter(key.map(|column| spelt(&column.name) + direction)).join(", ");
+    let key = Vec::from_iter(key.map(|column| design.spelt(&column.name) + direction)).join(", ");
     vec![
         format!("CREATE INDEX heap_order ON {name} ({key})"),
         format!("CLUSTER {name} USING heap_order"),
@@ -153,7 +148,7 @@ fn reordering_sql(table: &Table, heap: Heap, setup: &[String]) -> Vec<String> {
     ]
 }
 
-pub(super) fn in_same_second(workload: &Workload, choices: Choices) -> Option<&Workload> {
+pub(super) fn in_same_second<'w>(workload: &'w Workload, choices: &Choices) -> Option<&'w Workload> {
     workload.in_same_second.as_deref().filter(|_| choices.shares_second == Some(true))
 }
 
@@ -171,7 +166,7 @@ pub(super) fn share_second(design: &mut Design) {
     }
 }
 
-pub(super) fn clocks(design: &Design, given: Choices) -> Vec<Choices> {
+pub(super) fn clocks(design: &Design, given: &Choices) -> Vec<Choices> {
     let applies = given.shares_second.is_none() && design.workload.in_same_second.is_some();
-    Vec::from_iter(applies.then_some(Choices { shares_second: Some(true), ..design.choices }))
+    Vec::from_iter(applies.then_some(Choices { shares_second: Some(true), ..design.choices.clone() }))
 }
