@@ -316,7 +316,7 @@ span{display:inline-block;width:11px;height:13px;margin-right:10px;background:cu
       this.order({ do: "step", number });
     }
     load(link) {
-      this.link = link.split("#").pop();
+      this.link = link.replace(/#\?secret=.*/, "").split("#").pop();
       this.now = undefined;
       this.order({ do: "load", link: this.link });
     }

@@ -94,6 +94,12 @@ fn a_mangled_link_opens_and_lists_the_ignored_text() {
         ("https://example.org/lab/s/redis-lock-pause/zh/?seed=7&t=41s", ""),
         ("1/redis-lock-pause?seed=7&t=41 s", ""),
         ("1/redis-lock-pause?seed=7&t=41000%20ms", ""),
+        ("1/redis-lock-pause?seed=7&t=41s#?secret=AbC123xyZ9", ""),
+        ("https://example.org/lab/#1/redis-lock-pause?seed=7&#038;t=41s#?secret=AbC123xyZ9#?secret=0a1b2c3d4e", ""),
+        ("https://example.org/lab/s/redis-lock-pause/?seed=7&t=41s#?secret=AbC123xyZ9", ""),
+        ("1/redis-lock-pause?seed=7&t=41s%23?secret=AbC123xyZ9", "“#?secret=AbC123xyZ9”"),
+        ("1/redis-lock-pause?seed=7&t=41s#comments", "“#comments”"),
+        ("https://example.org/lab/#1/redis-lock-pause?seed=7&t=41s#_=_", "“#_=_”"),
         (&once, ""),
         (&format!("https://example.org/lab/%23{}", once.replace('%', "%25")), ""),
         ("1/redis-lock-pause?seed=7&t=41s)", "“)”"),
@@ -128,6 +134,7 @@ fn ambiguous_text_is_reported_as_an_error() {
         ("1/2pc-coordinator-dyes?t=2ms", "2pc-coordinator-dyes", Some("2pc-coordinator-dies")),
         ("1/2pc?drop=c:comit.1:p1", "comit", Some("commit")),
         ("1/2pc?seed=1 2", "1 2", None),
+        ("#1/2pc?seed=1#2&t=1ms", "1#2", None),
         ("1/2pc?seed=7&utm_source=chat&t=4", "4", None),
         ("https://example.org/#1/2pc?crash=c@12…", "…", None),
         ("1/2pc-coordinator-d...", "...", None),
@@ -139,6 +146,29 @@ fn ambiguous_text_is_reported_as_an_error() {
         let error = Link::read(mangled, KNOWN).expect_err(mangled);
         assert_eq!((error.part.as_str(), &mangled[error.range.clone()]), (part, part), "{}", error.sentence());
         assert_eq!(error.instead.as_deref(), instead, "{mangled}");
+    }
+}
+
+#[test]
+fn every_kind_of_link_is_the_same_with_the_fragment_of_wordpress() {
+    use faultline_link::Address;
+    for link in [
+        "",
+        "1/",
+        "1/2pc-coordinator-dies?t=0us&lang=en&picture=timeline&embed=1",
+        "1/own?code=eJwDAAAAAAE",
+        "1/sql?engine=mysql&embed=1",
+        "1/shop?load=1000",
+        "1/compare/locks",
+        "1/history/eJwDAAAAAA_",
+        "1/talk?runs=2pc",
+    ] {
+        for page in ["", "#", "https://example.org/lab/#"] {
+            let framed = format!("{page}{link}#?secret=AbC123xyZ9");
+            let written = Address::read(&framed, |address| Ok::<_, ()>(address.text().to_owned()));
+            assert_eq!(written.as_deref(), Ok(link), "{framed}");
+            assert_eq!((Address::of(&framed).text(), Address::of(&framed).note()), (link, None), "{framed}");
+        }
     }
 }
 

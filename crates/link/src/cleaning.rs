@@ -52,6 +52,9 @@ const HTML_AMPERSANDS: [&str; 4] = ["&amp;", "&#38;", "&#038;", "&#x26;"];
 /// The delimiter of a URL text fragment.
 const TEXT_FRAGMENT: [char; 3] = [':', '~', ':'];
 
+/// What WordPress appends to the address of every frame, before a random value. No reader has put it there, so no notice names it.
+const WORDPRESS_FRAGMENT: &str = "#?secret=";
+
 /// Punctuation that may surround a link, but never starts or ends one.
 const OPENING: &str = "/([{<'\"`*_“‘«（【《「『";
 const CLOSING: &str = ")]}>'\"`*_”’»）】》」』.,;:!?。，；：！？、";
@@ -80,7 +83,8 @@ pub(crate) struct Cleaned {
 
 impl Cleaned {
     fn new(text: &str) -> Cleaned {
-        let chars = text.char_indices().map(|(from, value)| Char { value, from, to: from + value.len_utf8() });
+        let link = text.split_once(WORDPRESS_FRAGMENT).map_or(text, |(link, _)| link);
+        let chars = link.char_indices().map(|(from, value)| Char { value, from, to: from + value.len_utf8() });
         Cleaned { chars: chars.collect(), removed: Vec::new(), input_bytes: text.len() }
     }
 
@@ -98,6 +102,7 @@ impl Cleaned {
         let mut link = Cleaned::new(text);
         link.unescape();
         link.drop_invisible();
+        link.drop_second_fragment();
         match link.position_of(&['#']) {
             Some(at) => drop(link.chars.drain(..=at)),
             None => link.strip_page_path(),
@@ -201,6 +206,20 @@ impl Cleaned {
         let Some(page) = path.windows(2).rfind(|pair| to_string(pair[0]) == "s" && !pair[1].is_empty()) else { return };
         let tail = &self.chars[ends..];
         self.chars = [page[1], tail].concat();
+    }
+
+    /// Removes a fragment that a site has appended to the link. One with further keys may be a part of a value, so it stays.
+    fn drop_second_fragment(&mut self) {
+        let Some(at) = self.chars.iter().rposition(|ch| ch.value == '#') else { return };
+        let before = to_string(&self.chars[..at]);
+        let fragment = to_string(&self.chars[at..]);
+
+        let start = format!("#{VERSION}/");
+        let follows_link = format!("#{before}").contains(&start);
+        if follows_link && !fragment.starts_with(&start) && !fragment.contains('&') {
+            self.chars.truncate(at);
+            self.record_removed(&fragment);
+        }
     }
 
     fn drop_invisible(&mut self) {
