@@ -15,6 +15,7 @@ const program = "1/own?drop=bank:charge-reply:api";
 
 async function saved(page, button) {
   const [download] = await Promise.all([page.waitForEvent("download"), button.click()]);
+  assert.match(download.suggestedFilename(), /^(faultline-own(-[0-9a-f]{8})?|sessions)[.-][\w.]+$/, "a file's name says nothing of its source");
   return readFile(await download.path());
 }
 
@@ -58,7 +59,7 @@ test("Share says which formats have to contain the program", () =>
     await unfold(page);
     await page.locator(".own-code", { hasText: "contains your whole program, with its comments" }).waitFor();
     const marked = await page.locator(".opens:has(.has-code)").evaluateAll((rows) => rows.map(({ id }) => id));
-    assert.deepEqual(marked, ["open-link", "open-embed", "open-markdown", "open-page"]);
+    assert.deepEqual(marked, ["open-link", "open-embed", "open-markdown", "open-sql", "open-page"]);
     await page.locator("#open-talk").click();
     await page.locator("#add-run").click();
     await page.locator(".talk .has-code").waitFor();

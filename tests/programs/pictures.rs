@@ -88,8 +88,9 @@ fn a_log_cell_shows_its_entry_in_every_layout() {
 fn the_partition_tag_is_on_the_side_without_a_quorum() {
     let run = listed("service-registry-cp-partition");
     let picture = svg(&run, PHONE, run.len() - 1);
-    let tagged = picture.split("data-node=\"").filter(|card| card.contains(">Partitioned<"));
-    assert_eq!(tagged.filter_map(|card| card.split('"').next()).collect::<Vec<_>>(), ["server2", "pb", "c"]);
+    let cards = picture.split("<g class=\"head\"").skip(1).zip(&run.topology.nodes);
+    let tagged = cards.filter(|(card, _)| card.contains(">Partitioned<"));
+    assert_eq!(tagged.map(|(_, node)| node.name).collect::<Vec<_>>(), ["server2", "pb", "c"]);
 }
 
 #[test]

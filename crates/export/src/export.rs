@@ -114,6 +114,11 @@ impl<'a> Export<'a> {
         Some(self.address.as_str()).filter(|address| carrier::is_address(address))
     }
 
+    /// Whether the run is of a user's program, which the file must not give away.
+    pub(crate) fn hides_source_of(&self, run: &Run) -> bool {
+        run.scenario.own_source().is_some() && self.carried_link().is_none()
+    }
+
     /// Writes the run in a format. Fails if the range is too long for it, or if the run has nothing that it describes.
     pub fn write(&self, form: Form) -> Result<String, Text> {
         let width = self.width(if form == Form::Small { SMALL_PX } else { WIDTH_PX });

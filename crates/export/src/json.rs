@@ -5,6 +5,7 @@ use faultline_check::Verdict;
 use faultline_figure::ShownRun;
 use faultline_scenario::link::Link;
 use faultline_scenario::notation::Notation;
+use faultline_scenario::program::NO_ERRORS;
 use faultline_scenario::run::PropertyVerdict;
 use faultline_scenario::transcript::{ending_word, loss_word};
 use faultline_sim::name::{LocalName, MessageName};
@@ -24,7 +25,7 @@ pub(super) fn write(export: &Export) -> String {
         line(narrated_event(run, event, &narration));
     }
     for result in &run.verdicts {
-        line(verdict(result, None));
+        line(if export.hides_source_of(run) { verdict_without_source(run, result) } else { verdict(result, None) });
     }
 
     let mut summary = ending(run, link);
@@ -110,6 +111,17 @@ fn local_name(name: LocalName) -> Value {
 fn fault(run: &ShownRun, index: FaultIndex) -> Value {
     let notation = Notation::new(run.scenario.protocol, &run.topology);
     run.scenario.faults.get(usize::from(index)).map_or(Value::Null, |fault| notation.write(fault).into())
+}
+
+/// A property's ID and its `why` quote the program. A picture has only a sentence about the property that it is about.
+fn verdict_without_source(run: &ShownRun, result: &PropertyVerdict) -> Value {
+    let mut object = verdict(result, None);
+    if result.property.id != NO_ERRORS {
+        object["property"] = Value::Null;
+    }
+    let is_shown = result.fails() && run.asked().is_some_and(|asked| asked.property.id == result.property.id);
+    object["why"] = is_shown.then(|| text(run.verdict_text(result, run.len().saturating_sub(1)))).into();
+    object
 }
 
 /// One property with its verdict, and the one expected if there is one.

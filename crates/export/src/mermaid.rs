@@ -47,12 +47,12 @@ pub(super) fn write(export: &Export) -> Result<String, Text> {
 pub(super) fn write_steps(export: &Export) -> String {
     let mut text = opening(export);
     if let Some(pair) = export.figure().pair() {
-        write_pair(&mut text, &pair, export.language);
+        write_pair(&mut text, &pair, export);
         return text;
     }
 
     let outline = export.run.outline();
-    let steps = Steps::of(&export.run, &outline.columns, "", export.language);
+    let steps = Steps::of(&export.run, &outline.columns, "", export);
     steps.declare(&mut text, &mut Vec::new());
     for row in outline.rows.iter().filter(|row| export.range.contains(row.event)) {
         steps.write(&mut text, row);
@@ -61,10 +61,10 @@ pub(super) fn write_steps(export: &Export) -> String {
 }
 
 /// The common beginning once, and then each ending as an alternative.
-fn write_pair(text: &mut String, pair: &Pair, language: Language) {
+fn write_pair(text: &mut String, pair: &Pair, export: &Export) {
     // Runs of different protocols may use one ID for different nodes.
     let suffixes = ["", if pair.lines.is_empty() { "_2" } else { "" }];
-    let sides = [0, 1].map(|side| Steps::of(pair.sides[side].run, &pair.sides[side].columns, suffixes[side], language));
+    let sides = [0, 1].map(|side| Steps::of(pair.sides[side].run, &pair.sides[side].columns, suffixes[side], export));
     let mut declared = Vec::new();
     for steps in &sides {
         steps.declare(text, &mut declared);
@@ -77,7 +77,7 @@ fn write_pair(text: &mut String, pair: &Pair, language: Language) {
 
     for (index, keyword) in ["alt", "else"].into_iter().enumerate() {
         let side = &pair.sides[index];
-        put(text, format_args!("{keyword} {}", escaped(side.title.in_language(language))));
+        put(text, format_args!("{keyword} {}", escaped(side.title.in_language(export.language))));
         for note in &side.omitted {
             sides[index].note(text, &[], "", note);
         }
@@ -98,9 +98,16 @@ struct Steps<'a> {
 }
 
 impl<'a> Steps<'a> {
-    fn of(run: &ShownRun, columns: &'a [Column], suffix: &str, language: Language) -> Steps<'a> {
-        let ids = columns.iter().map(|column| id(run.topology.name(column.nodes[0])) + suffix).collect();
-        Steps { columns, ids, language }
+    fn of(run: &ShownRun, columns: &'a [Column], suffix: &str, export: &Export) -> Steps<'a> {
+        let mut ids = Vec::new();
+        for column in columns {
+            let name = run.topology.name(column.nodes[0]);
+            // The picture does not show a program's variables. Both runs of a pair give a node the same number.
+            let mut nodes = export.run.topology.nodes.iter().chain(&run.topology.nodes);
+            let number = nodes.position(|node| node.name == name).filter(|_| export.hides_source_of(run));
+            ids.push(number.map_or_else(|| id(name), |number| format!("n{number}")) + suffix);
+        }
+        Steps { columns, ids, language: export.language }
     }
 
     fn declare(&self, text: &mut String, declared: &mut Vec<String>) {

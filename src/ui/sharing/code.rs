@@ -9,6 +9,9 @@ use yew::prelude::*;
 /// Beside a button.
 pub const CONTAINED: Text = Text::new("Contains your whole program", "包含完整的程序源码");
 
+/// Beside the SQL script, which cannot be replayed without them.
+pub const TABLES_CONTAINED: Text = Text::new("Contains all your tables and rows", "包含全部表结构和数据");
+
 pub const IN_LINKS: Text = Text::new(
     "A link or an embed contains your whole program, with its comments.",
     "链接和嵌入代码中包含完整的程序源码（含注释）。",

@@ -176,13 +176,18 @@ impl FormatList {
             _ => verb.clone(),
         };
         let key = line.formats[0].key();
-        let has_code = (line.formats[0].is_linked() || self.handle.includes_code) && has_code(&app.state);
+        let contained = match line.formats[0] {
+            _ if !has_code(&app.state) => None,
+            format if format.is_linked() || self.handle.includes_code => Some(code::CONTAINED),
+            Format::Sql => Some(code::TABLES_CONTAINED),
+            _ => None,
+        };
         html! {
             <li key={key} class={classes!(is_open.then_some("open"))}>
                 <button class="opens" id={format!("open-{key}")} aria-expanded={is_open.to_string()}
                     onclick={go((!is_open).then_some(Intent::Open))}>
                     <span>{ name.clone() }</span><span class="muted small">{ app.text(&line.purpose) }</span>
-                    if has_code { <span class="has-code small">{ app.text(&code::CONTAINED) }</span> }
+                    if let Some(contained) = contained { <span class="has-code small">{ app.text(&contained) }</span> }
                 </button>
                 if !is_open {
                     <span role="status"><button class="hands" id={format!("hand-{key}")}

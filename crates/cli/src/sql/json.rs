@@ -8,11 +8,12 @@ use crate::verdicts;
 use faultline_check::PropertyKind;
 use faultline_check::search::End;
 use faultline_export::json::text;
+use faultline_picture::sql::main_steps;
 use faultline_search::verdicts::Row;
 use faultline_sql::answer::{Advice, Finding, Level, Lock, Note, Plan, Run, Status, Step, Variant, Wait};
 use faultline_sql::log::{Outcome, Reproduction, Sessions};
 use faultline_sql::reading::{Proposal, Proposed, Section};
-use faultline_sql::{Answer, Options, Verdict, engine_word, level_word};
+use faultline_sql::{Answer, NO_DEADLOCK, Options, SERIALIZABLE, Verdict, engine_word, level_word};
 use serde_json::{Value, json};
 
 pub(super) fn explored(searched: &Searched) -> Value {
@@ -161,13 +162,16 @@ fn reproduction(reproduction: &Reproduction) -> Value {
     })
 }
 
-/// JSON Lines: the steps of a run, its verdicts and a summary. The link contains all the SQL.
-pub(super) fn run_lines(design: &Design, answer: &Answer, has_link: bool) -> String {
+/// JSON Lines: the steps of a run, its verdicts and a summary. The link contains all the SQL, so without the code there is
+/// none, and the rest has only the statements, the locks and the assertion that the run's picture shows.
+pub(super) fn run_lines(design: &Design, answer: &Answer, has_code: bool) -> String {
     let run = shown_run(answer);
     let verdict = |finding: &Finding| {
         let found = finding.counterexample.as_ref();
+        let is_told = has_code || answer.headline().is_some_and(|shown| shown.property == finding.property);
+        let is_named = is_told || [NO_DEADLOCK, SERIALIZABLE].contains(&finding.property.as_str());
         json!({
-            "property": finding.property,
+            "property": is_named.then_some(&finding.property),
             "kind": PropertyKind::Always.word(),
             "verdict": match finding.verdict {
                 Verdict::Violated => "violated",
@@ -175,7 +179,7 @@ pub(super) fn run_lines(design: &Design, answer: &Answer, has_link: bool) -> Str
                 Verdict::Verified | Verdict::NoViolationFound => "holds",
             },
             "at_event": found.map(|run| run.key_step),
-            "why": found.map(|_| text(&explanation(finding))),
+            "why": found.filter(|_| is_told).map(|_| text(&explanation(finding))),
             "expected": null,
         })
     };
@@ -185,10 +189,21 @@ pub(super) fn run_lines(design: &Design, answer: &Answer, has_link: bool) -> Str
         "end_us": null,
         "digest": null,
         "did_not_apply": [],
-        "link": has_link.then(|| design.link_of(answer, run, &[])),
+        "link": has_code.then(|| design.link_of(answer, run, &[])),
     });
 
-    let lines = events(design, answer).chain(answer.findings.iter().map(verdict)).chain([ending]);
+    let drawn = main_steps(run);
+    let mut steps = Vec::new();
+    for (index, mut event) in events(design, answer).enumerate() {
+        if !has_code && index != run.key_step {
+            event["locks"] = Value::Null;
+        }
+        if has_code || drawn.contains(&index) {
+            steps.push(event);
+        }
+    }
+
+    let lines = steps.into_iter().chain(answer.findings.iter().map(verdict)).chain([ending]);
     lines.map(|line| format!("{line}\n")).collect()
 }
 

@@ -52,7 +52,7 @@ pub fn draw(flow: &FlowLayout, extent: f64, scene: &Scene) -> Vec<String> {
         let card = scene.cards.get(index).unwrap_or(&empty);
         let painter = CardPainter { flow, scene, node, card, badge: Badge::of(flow.run, scene, node) };
 
-        let mut text = format!("<g class=\"head\" data-node=\"{}\">", flow.run.topology.name(node));
+        let mut text = String::from("<g class=\"head\">");
         match flow.geometry.orientation {
             Orientation::Right => painter.beside(&mut text, extent),
             Orientation::Down => painter.above(&mut text, extent),
