@@ -21,7 +21,8 @@ const jsx = (name, attributes, ...children) => ({
  * @param {import("./embed.js").Options} [options]
  */
 export default function docusaurusFaultline(options = {}) {
-  const embedder = new Embedder(options);
+  // `docusaurus serve` redirects `index.html` to its folder, but loses the site's base path.
+  const embedder = new Embedder(options, "");
   copySite({ publicDir: "static", ...options });
 
   /** @param {import("./embed.js").Element} embed */

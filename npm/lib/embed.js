@@ -46,13 +46,18 @@ const withDefault = (link, key, value) => (value && !new RegExp(`[?&]${key}=`).t
 
 export class Embedder {
   #root;
+  #page;
   #lang;
   #keepsCode;
 
-  /** @param {Options} options */
-  constructor({ base = "/", site, lang, keepCode }) {
+  /**
+   * @param {Options} options
+   * @param {string} page The app's name in its folder. The development servers of Astro and VitePress have no page for the folder itself.
+   */
+  constructor({ base = "/", site, lang, keepCode }, page = "index.html") {
     if (lang && !["en", "zh"].includes(lang)) throw new Error(`faultline: the option lang is "en" or "zh", not ${JSON.stringify(lang)}.`);
     this.#root = `${(site ?? `${base.replace(/\/$/, "")}/${FOLDER}`).replace(/\/$/, "")}/`;
+    this.#page = this.#root + page;
     this.#lang = lang;
     this.#keepsCode = keepCode !== false;
   }
@@ -121,7 +126,7 @@ export class Embedder {
     const alt = unescaped(/<title>([^<]*)/.exec(picture)?.[1] ?? "");
     // Inside the page, the picture survives a generator's cache of rendered pages.
     const src = `data:image/svg+xml;base64,${Buffer.from(picture).toString("base64")}`;
-    const href = `${this.#root}index.html#${shown}`;
+    const href = `${this.#page}#${shown}`;
     // With a target, a generator's router leaves the link alone.
     const fallback = element("a", { href, target: "_self" }, element("img", { src, width, height, alt, style: "max-width:100%;height:auto" }));
     return element("fault-line", { src: href, theme: "host" }, fallback);

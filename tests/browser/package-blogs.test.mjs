@@ -1,4 +1,5 @@
-// The blog set-ups of docs/guide/npm.md, as they are written there: built twice under a base path, and visited in a browser.
+// The blog set-ups of docs/guide/npm.md, as they are written there: built twice under a base path, and visited in a browser
+// on a plain host, on one that strips slashes, and under the generator's own servers.
 
 import { after, before, test } from "node:test";
 import assert from "node:assert/strict";
@@ -25,6 +26,7 @@ function documented(name) {
 const plugins = {
   Astro: {
     command: ["astro", "build"],
+    previews: ["astro preview --host 127.0.0.1 --port PORT", "astro dev --host 127.0.0.1 --port PORT"],
     path: "src/posts/post.md",
     built: "dist",
     ignored: "public/faultline-embed",
@@ -43,6 +45,7 @@ const plugins = {
   },
   Docusaurus: {
     command: ["docusaurus", "build"],
+    previews: ["docusaurus serve --no-open --host 127.0.0.1 --port PORT", "docusaurus start --no-open --host 127.0.0.1 --port PORT"],
     path: "blog/post.md",
     built: "build",
     ignored: "static",
@@ -55,6 +58,7 @@ const plugins = {
   },
   Hexo: {
     command: ["hexo", "generate"],
+    previews: ["hexo server --ip 127.0.0.1 --port PORT"],
     path: "source/_posts/post.md",
     built: "public",
     nested: `{% blockquote %}\n${block("py faultline")}\n${block("python faultline mark:2")}{% endblockquote %}\n`,
@@ -62,13 +66,14 @@ const plugins = {
       "package.json": '{ "private": true, "hexo": { "version": "8" } }',
       "_config.yml": "url: https://example.com/blog\npermalink: :title/\ntheme: plain\n",
       // Hexo looks for plugins only in the blog's own node_modules.
-      "scripts/renderer.js": 'await hexo.loadPlugin(require.resolve("hexo-renderer-marked"));',
+      "scripts/renderer.js": 'for (const name of ["hexo-renderer-marked", "hexo-server"]) await hexo.loadPlugin(require.resolve(name));',
       "source/index.html": INDEX,
       "themes/plain/layout/post.njk": '<!doctype html><meta charset="utf-8">{{ page.content }}',
     },
   },
   VitePress: {
     command: ["vitepress", "build"],
+    previews: ["vitepress preview --port PORT", "vitepress dev --host 127.0.0.1 --port PORT"],
     path: "post.md",
     built: ".vitepress/dist",
     address: "post.html",
@@ -80,6 +85,7 @@ const plugins = {
 const recipes = {
   Hugo: {
     command: ["hugo", "--minify"],
+    previews: ["hugo server --renderToMemory --baseURL http://127.0.0.1/blog/ --port PORT"],
     path: "content/post.md",
     built: "public",
     files: {
@@ -90,6 +96,7 @@ const recipes = {
   },
   MkDocs: {
     command: ["mkdocs", "build", "--strict", "--config-file", "offline.yml"],
+    previews: ["mkdocs serve --config-file offline.yml --dev-addr 127.0.0.1:PORT"],
     path: "docs/post.md",
     built: "site",
     files: {
@@ -151,6 +158,24 @@ async function read(blog, { built, address = "post/" }, { embeds, blocks, links,
   await site.close();
 }
 
+/** Plays the post's embed on hosts that treat folders in their own ways, and follows its link to the full page. */
+async function readElsewhere(blog, { built, previews, address = "post/" }) {
+  const stripping = () => serve({ root: join(blog.folder, built), under: "/blog/", policy: null, stripsSlashes: true });
+  for (const start of [stripping, ...previews.map((command) => () => blog.preview(command.split(" ")))]) {
+    const site = await start();
+    const visit = await open(browser, "about:blank", { reducedMotion: "reduce" });
+    try {
+      await visit.page.goto(site.url + address);
+      await play(visit.page);
+      await visit.page.goto(await visit.page.locator("fault-line a").first().evaluate(({ href }) => href));
+      await visit.page.locator(".app:not(.embedded)").getByText(TITLE).first().waitFor();
+    } finally {
+      await visit.close();
+      await site.close();
+    }
+  }
+}
+
 for (const [name, generator] of Object.entries(plugins)) {
   test(`${name}: blocks and a link become embeds with pictures, and a wrong block fails the build on its line`, async () => {
     const { command, path, built, ignored, text = post, nested, files } = generator;
@@ -161,6 +186,7 @@ for (const [name, generator] of Object.entries(plugins)) {
     if (ignored) await rm(join(blog.folder, ignored), { recursive: true });
     await succeed(blog, command);
     await read(blog, generator, { embeds: 5, blocks: 4, links: 2, alt: TITLE });
+    await readElsewhere(blog, generator);
 
     await blog.write(path, text.replace("=on", "=on fails"));
     const { code, output, complaint } = await blog.tool(...command);
@@ -186,5 +212,22 @@ for (const [name, generator] of Object.entries(recipes)) {
     await succeed(blog, command);
     await succeed(blog, command);
     await read(blog, generator, { embeds: 1, blocks: 2, links: 0, alt: "What goes wrong" });
+    await readElsewhere(blog, generator);
   });
 }
+
+test("Hexo: posts, excerpts and pages follow the plugin and its options without `hexo clean`", async () => {
+  const { command, path, files } = plugins.Hexo;
+  const text = `---\ntitle: Payments\n---\n\n${block("python faultline")}\n<!-- more -->\n`;
+  const layouts = { "themes/plain/layout/post.njk": "{{ page.excerpt }}{{ page.content }}", "themes/plain/layout/page.njk": "{{ page.content }}" };
+  const blog = await project("hexo-cache", { ...files, ...layouts, [path]: text, "source/about.md": text });
+
+  const plugin = (options) => `require("faultline/hexo")(hexo, ${JSON.stringify(options)});`;
+  for (const [script, language] of [[""], [plugin({ lang: "en" }), "en"], [plugin({ lang: "zh" }), "zh"], [""]]) {
+    await blog.write("scripts/faultline.js", script);
+    await succeed(blog, command);
+    const pages = await Promise.all(["post/index.html", "about.html"].map((file) => readFile(join(blog.folder, "public", file), "utf8")));
+    const languages = [...pages.join("").matchAll(/<fault-line src="[^"]*lang=(\w+)/g)].map(([, code]) => code);
+    assert.deepEqual(languages, language ? [language, language, language] : [], script);
+  }
+});

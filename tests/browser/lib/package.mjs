@@ -1,11 +1,14 @@
 // Projects that have installed the packed npm package.
 
 import assert from "node:assert/strict";
-import { execFile } from "node:child_process";
+import { execFile, spawn } from "node:child_process";
+import { once } from "node:events";
 import { existsSync } from "node:fs";
 import { mkdir, readFile, rm, writeFile } from "node:fs/promises";
+import { createServer } from "node:net";
 import { delimiter, dirname, join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
+import { TIMEOUT_MS } from "./wait.mjs";
 
 export const repository = fileURLToPath(new URL("../../../", import.meta.url));
 export const tarball = resolve(repository, process.env.CARGO_TARGET_DIR ?? "target", "faultline.tgz");
@@ -51,6 +54,38 @@ export function execute(program, words, { cwd, input = "", env }) {
   });
 }
 
+async function freePort() {
+  const server = createServer().listen(0, "127.0.0.1");
+  await once(server, "listening");
+  const { port } = server.address();
+  await once(server.close(), "close");
+  return port;
+}
+
+/**
+ * Starts a generator's own server, and resolves once it has the page `/blog/`.
+ * @param {string[]} command `PORT` stands for a free port.
+ * @param {{ cwd: string, env: object }} options
+ */
+async function preview(command, { cwd, env }) {
+  const port = await freePort();
+  const [program, ...words] = command.map((word) => word.replace("PORT", port));
+  const child = spawn(program, words, { cwd, env: { ...process.env, ...QUIET, ...env } });
+  let output = "";
+  for (const stream of [child.stdout, child.stderr]) stream.on("data", (data) => (output += data));
+  const exited = once(child, "exit");
+  const close = () => child.kill() && exited;
+
+  const url = `http://127.0.0.1:${port}/blog/`;
+  const deadline = Date.now() + TIMEOUT_MS;
+  while (!(await fetch(url, { headers: { Accept: "text/html" } }).then(({ ok }) => ok, () => false))) {
+    if (child.exitCode === null && Date.now() < deadline) continue;
+    await close();
+    assert.fail(`${command.join(" ")} serves nothing: ${output}`);
+  }
+  return { url, close };
+}
+
 /**
  * A new folder with these files, into which npm has installed the tarball without a network.
  * @param {string} name
@@ -74,5 +109,6 @@ export async function project(name, files) {
     write,
     faultline: (/** @type {string[]} */ words, input = "") => execute(join(folder, "node_modules/.bin/faultline"), words, { cwd: folder, input }),
     tool: (/** @type {string} */ name, /** @type {string[]} */ ...words) => execute(name, words, { cwd: folder, env: { PATH } }),
+    preview: (/** @type {string[]} */ command) => preview(command, { cwd: folder, env: { PATH } }),
   };
 }
