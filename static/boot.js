@@ -510,7 +510,7 @@
     if (data.ask === "status") return source.postMessage({ faultline: 1, hasFailed: Boolean(document.querySelector("#failure, #unavailable, #updated")) }, "*");
     if (!rest) return;
     const hasLink = ["load", "return"].includes(data.do) && typeof data.link === "string" && data.link.length <= linkLengthMax;
-    const need = hasLink ? `#${data.link.split("#").pop()}` : "#";
+    const need = hasLink ? `#${data.link.replace(/#\?secret=.*/, "").split("#").pop()}` : "#";
     if (!commands.mustHold(need)) return;
     event.stopImmediatePropagation();
     commands.hold(need, () => dispatchEvent(new MessageEvent("message", { data, origin, source })));
@@ -641,6 +641,8 @@
       .then(([page, module_or_path]) => page.default({ module_or_path }))
       .catch((error) => {
         if (isLeft) return addEventListener("pageshow", () => location.reload());
+        // A frame without an origin, such as WordPress's, gets modules only from a host that allows every origin. The single file needs none.
+        if (self.origin === "null" && document.querySelector("meta[name=faultline-pages]")) return location.replace(new URL(`faultline.html${location.hash}`, keeper));
         console.error(error);
         recover(wasm);
         fail(

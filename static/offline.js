@@ -1,23 +1,39 @@
 // Has the service worker (sw.js) keep this page for offline use, with all that it, its frames and its workers use. Some of
 // that bypasses the service worker: requests from before it took control, and blocking ones.
 
-/** A page names the app's module only on a release site. Its hash stands for the site's version. */
-const module = document.querySelector("meta[name=faultline-module]")?.getAttribute("content") ?? "";
-export const version = /-[0-9a-f]{16}/.exec(module)?.[0];
+/** Only a release site has one. */
+export const version = document.querySelector("meta[name=faultline-version]")?.getAttribute("content");
 
 export const canKeep = self === top && Boolean(version) && "serviceWorker" in navigator;
 
+/** @type {Promise<ServiceWorkerRegistration> | undefined} */
+let registered;
+
+/** `serviceWorker.ready` never resolves on a front page whose slash the host has stripped: that was loaded outside the scope. */
+async function activeWorker() {
+  registered ??= navigator.serviceWorker.register(new URL("sw.js", import.meta.url));
+  const registration = await registered;
+  while (!registration.active) {
+    await new Promise((resolve) => (registration.installing ?? registration.waiting)?.addEventListener("statechange", resolve, { once: true }));
+  }
+  return registration.active;
+}
+
 /**
- * Resolves to whether all these files and pages are kept.
- * @param {string[]} addresses
+ * @param {object} message
  * @returns {Promise<boolean>}
  */
-export async function keep(addresses) {
-  const { active } = await navigator.serviceWorker.ready;
+async function ask(message) {
   const { port1, port2 } = new MessageChannel();
-  active?.postMessage({ version, addresses }, [port2]);
+  (await activeWorker()).postMessage({ version, ...message }, [port2]);
   return new Promise((resolve) => (port1.onmessage = ({ data }) => resolve(data)));
 }
+
+/**
+ * Resolves to whether all these files and pages are kept, except any that the site does not have.
+ * @param {string[]} addresses
+ */
+export const keep = (addresses) => ask({ addresses });
 
 /** @type {Set<string>} */
 const used = new Set();
@@ -43,8 +59,8 @@ const filesOf = (entries) => entries.map(({ name }) => name).filter((name) => !n
 
 /** Tells the service worker that this version has shown the run in the address, unless some of its code is missing. */
 async function noteRun() {
-  const { active } = await navigator.serviceWorker.ready;
-  if (!document.querySelector("#unavailable")) active?.postMessage({ version, shown: location.href, title: document.title });
+  const worker = await activeWorker();
+  if (!document.querySelector("#unavailable")) worker.postMessage({ version, shown: location.href, title: document.title });
 }
 
 async function keepPage() {
@@ -54,12 +70,13 @@ async function keepPage() {
   new PerformanceObserver((list) => note(filesOf(list.getEntries()))).observe({ type: "resource", buffered: true });
   // An updated service worker has heard nothing yet.
   navigator.serviceWorker.addEventListener("controllerchange", () => keep([...used]));
-  await navigator.serviceWorker.register(new URL("sw.js", import.meta.url));
+  await activeWorker();
 
   // A copy that works must not give way to one whose figure has not loaded.
   const page = location.origin + location.pathname;
   if (document.querySelector("fault-line") && (await caches.match(page))) await figureLoaded;
-  await keep([...filesOf(performance.getEntriesByType("resource")), ...images(), import.meta.url]);
+  const files = [...filesOf(performance.getEntriesByType("resource")), ...images(), import.meta.url];
+  if (!(await keep(files))) return;
   note([page]);
 
   // The app changes its address without an event, but every run has its own title.
@@ -67,5 +84,23 @@ async function keepPage() {
   await noteRun();
 }
 
-// Storage may be blocked, and the page works without it.
-if (canKeep) keepPage().catch(() => {});
+/**
+ * While the site cannot be reached, a button of a static page says if the page behind it is not saved.
+ * @param {boolean} isOffline
+ */
+async function markUnsaved(isOffline) {
+  const words = document.documentElement.lang.startsWith("zh") ? "（未离线保存）" : " (not saved)";
+  for (const link of document.querySelectorAll("main.chapter a:is(.button, .stop)")) {
+    if (!(link instanceof HTMLAnchorElement) || link.origin !== location.origin || !link.pathname.endsWith("/")) continue;
+    const isUnsaved = isOffline && !(await caches.match(link.origin + link.pathname, { ignoreVary: true }));
+    if (isUnsaved) link.dataset.unsaved = words;
+    else delete link.dataset.unsaved;
+  }
+}
+
+if (canKeep) {
+  // Storage may be blocked, and the page works without it.
+  keepPage().catch(() => {});
+  ask({ asksIfOffline: true }).then(markUnsaved).catch(() => {});
+  for (const type of ["online", "offline"]) addEventListener(type, () => markUnsaved(!navigator.onLine).catch(() => {}));
+}

@@ -1,7 +1,8 @@
 // Keeps the pages that were opened or saved, so that they work offline. Online, the newest page is always fetched.
 //
-// Each version of the site has its own cache. Offline, a page gets its files and its frames from the cache that it came from, so
-// versions never mix. A cache is deleted once later ones have all its pages and runs. static/offline.js says what to keep.
+// Each version of the site has its own cache, which takes only what the host has served while it had that version. A page gets its
+// files from no other cache, so versions never mix. A cache is deleted once later ones have all its pages and runs.
+// static/offline.js says what to keep.
 "use strict";
 
 const scope = registration.scope;
@@ -9,8 +10,8 @@ const begins = `faultline ${scope} `;
 /** A file with a content hash in its name is the same in every version. */
 const isHashed = (address) => /-[0-9a-f]{16}/.test(address.slice(scope.length));
 const isPage = (address) => address.endsWith("/");
-/** An address as it is kept. No file or page depends on its query. */
-const plain = (address) => address.replace(/[?#].*/, "").replace(/\/index\.html$/, "/");
+/** An address as it is kept. No file or page depends on its query, and a host may strip a folder's slash. */
+const plain = (address) => address.replace(/[?#].*/, "").replace(/\/index\.html$/, "/").replace(/\/[^/.]+$/, "$&/");
 /** The app is one page, so an entry with a title records that a version has shown a run such as `#1/raft`. */
 const runs = `${scope}opened/`;
 const runOf = (address) => {
@@ -27,9 +28,16 @@ addEventListener("activate", (event) => event.waitUntil(clients.claim()));
 const versions = async () => (await caches.keys()).filter((name) => name.startsWith(begins)).reverse();
 const match = (address, cacheName) => caches.match(address, { cacheName, ignoreVary: true });
 
+/** The name of the cache for a page's version. */
+const versionOf = async (page) => begins + /name="faultline-version" content="(\w+)/.exec(await page.clone().text())?.[1];
+const download = (address, cache) => fetch(address, { cache }).catch(() => undefined);
+/** Whether the host has this version now, which a script or an image does not say. */
+const isDeployed = async (name) => name === begins + (await (await download(`${scope}version.txt`, "no-cache"))?.text());
+
 addEventListener("message", (event) => {
-  const { version, addresses, shown, title } = event.data;
+  const { version, addresses, shown, title, asksIfOffline } = event.data;
   if (!version) return;
+  if (asksIfOffline) return event.ports[0].postMessage(Boolean(served.get(event.source.id)?.isOffline));
   if (shown) return event.waitUntil(keepRun(runOf(shown), title, version).catch(() => {}));
   const own = [...new Set(addresses.map(plain))].filter((address) => address.startsWith(scope));
   // Storage may be full.
@@ -41,43 +49,55 @@ async function keepRun(run, title, version) {
   if (run) await (await caches.open(begins + version)).put(run, new Response(markup));
 }
 
-/** Files come before pages, which need them. Resolves to whether all are kept. */
+/** A page is kept only after its files. Resolves to whether all are kept that the host has. */
 async function keepAll(addresses, version) {
   const name = begins + version;
   const cache = await caches.open(name);
   const isLatest = (await versions())[0] === name;
 
-  const download = async (address, mode) => {
-    const response = await fetch(address, { cache: mode }).catch(() => undefined);
-    const fits = response?.ok && !response.redirected && (!isPage(address) || (await response.clone().text()).includes(version));
-    return fits ? response : undefined;
-  };
-  const keep = async (address) => {
+  /** An address with what is kept of it, and with its response if that is worth downloading. */
+  const fetched = async (address) => {
     const kept = await match(address, name);
-    // A deployment that leaves the module alone can still change a text or a script.
-    if (kept && (isHashed(address) || !isLatest)) return true;
-    let response = (isHashed(address) && (await match(address))) || (await download(address, "force-cache"));
-    if (!kept) response ??= await download(address, "no-cache");
-    if (response) await cache.put(address, response);
-    return Boolean(response ?? kept);
+    // A deployment that leaves the version alone can still change a text or an image.
+    if (kept && (isHashed(address) || !isLatest)) return { address, kept };
+    // The browser's cache may have a file of any earlier version, unless this one has been downloaded since.
+    const mode = kept || isHashed(address) ? "force-cache" : "no-cache";
+    return { address, kept, response: (isHashed(address) && (await match(address))) || (await copyOf(address, mode)) };
+  };
+  const store = async ({ address, kept, response }, isOfVersion) => {
+    if (!response?.ok || !isOfVersion) return Boolean(kept) || response?.status === 404;
+    await cache.put(address, response);
+    return true;
   };
 
-  const files = await Promise.all(addresses.filter((address) => !isPage(address)).map(keep));
-  const pages = await Promise.all(addresses.filter(isPage).map(keep));
-  return [...files, ...pages].every(Boolean);
+  const files = await Promise.all(addresses.filter((address) => !isPage(address)).map(fetched));
+  const isCurrent = files.some(({ address, response }) => response?.ok && !isHashed(address)) && (await isDeployed(name));
+  const areFilesKept = await Promise.all(files.map((file) => store(file, isCurrent || isHashed(file.address))));
+  if (!areFilesKept.every(Boolean)) return false;
+
+  const pages = await Promise.all(addresses.filter(isPage).map(fetched));
+  const arePagesKept = await Promise.all(pages.map(async (page) => store(page, page.response && (await versionOf(page.response)) === name)));
+  return arePagesKept.every(Boolean);
+}
+
+/** A complete download, in a new response: a navigation refuses one that has been redirected, if only to strip a slash. */
+async function copyOf(address, mode) {
+  const response = await download(address, mode);
+  if (!response || (response.redirected && plain(response.url) !== address)) return undefined;
+  return response.blob().then((body) => new Response(body, response)).catch(() => undefined);
 }
 
 addEventListener("fetch", (event) => {
   const { request } = event;
   if (request.method !== "GET" || !request.url.startsWith(scope)) return;
   if (request.mode === "navigate") {
-    event.respondWith(page(request));
+    event.respondWith(page(event));
     if (request.destination === "document") event.waitUntil(forget(event.resultingClientId));
   } else if (!isPage(plain(request.url))) event.respondWith(file(event));
 });
 
-/** The kept copy of an address, preferably from the version that has the run or the page which asks for it. */
-async function kept(address, ...askers) {
+/** The version that has an address, preferably together with the run or the page which asks for it. */
+async function versionWith(address, ...askers) {
   const names = await versions();
   const preferred = [];
   for (const asker of askers.filter(Boolean)) {
@@ -85,29 +105,44 @@ async function kept(address, ...askers) {
     preferred.push(...names.filter((_, index) => hasAsker[index]));
   }
   for (const name of [...preferred, ...names]) {
-    const response = await match(address, name);
-    if (response) return response;
+    if (await match(address, name)) return name;
   }
   return undefined;
 }
 
-/** The network's response, or else a kept one if that fails or is late. */
-function preferNetwork(request, instead) {
-  if (!instead) return fetch(request);
-  const late = new Promise((resolve) => setTimeout(resolve, patience, instead));
-  return Promise.race([fetch(request).catch(() => instead), late]);
+/** The network's response. It is rejected if the host is failing or overloaded. */
+async function fromHost(request) {
+  const response = await fetch(request);
+  if (response.status >= 500 || response.status === 429) throw new Error(`${request.url}: ${response.status}`);
+  return response;
 }
 
-/** The pages that last came from a cache. Their files do not wait for the network again. */
+/** The network's response, or else a kept one if that fails or is late. */
+function preferNetwork(request, instead) {
+  const late = new Promise((resolve) => setTimeout(resolve, patience, instead));
+  return Promise.race([fromHost(request).catch(() => instead), late]);
+}
+
+/** By client: the version of each page that this worker has served, and whether it came from a cache. */
+const served = new Map();
+/** The pages that last came from a cache. Their frames do not wait for the network again. */
 const shownOffline = new Set();
+
+/** The version of a client that has outlived the worker which served it, or that none has served. */
+async function likelyVersion(clientId) {
+  const { url = "", frameType } = (await clients.get(clientId)) ?? {};
+  return versionWith(plain(url), frameType === "nested" ? plain(await pageInView()) : runOf(url));
+}
 
 async function file({ request, clientId }) {
   const address = plain(request.url);
   if (isHashed(address)) return (await match(address)) ?? fetch(request);
-  const { url = "", frameType } = (await clients.get(clientId)) ?? {};
-  const asker = plain(url);
-  const instead = await kept(address, frameType === "top-level" && runOf(url), asker);
-  return instead && shownOffline.has(asker) ? instead : preferNetwork(request, instead);
+
+  const { version = likelyVersion(clientId), isOffline } = served.get(clientId) ?? {};
+  const name = await version;
+  const instead = name && (await match(address, name));
+  if (instead) return isOffline ? instead : preferNetwork(request, instead);
+  return isOffline && !(await isDeployed(name)) ? Response.error() : fetch(request);
 }
 
 /** A host may forbid referrers. */
@@ -116,17 +151,22 @@ async function pageInView() {
   return open.find(({ frameType, visibilityState }) => frameType !== "nested" && visibilityState === "visible")?.url ?? "";
 }
 
-async function page(request) {
+async function page({ request, resultingClientId }) {
   const address = plain(request.url);
   if (address.startsWith(`${scope}saved/`)) return savedPages(address, 200);
 
   // The app serves the page that has embedded it or led to it.
   const asker = address === scope ? plain(request.referrer || (await pageInView())) : "";
-  const instead = await kept(address, request.destination === "document" && runOf(request.url), asker);
-  const isFrameOfKeptPage = instead && request.destination === "iframe" && shownOffline.has(asker);
-  const response = isFrameOfKeptPage ? instead : await preferNetwork(request, instead).catch(() => savedPages(address, 503));
-  if (response === instead) shownOffline.add(address);
+  const name = await versionWith(address, request.destination === "document" && runOf(request.url), asker);
+  const instead = name && (await match(address, name));
+  let response = instead;
+  if (!instead) response = await fromHost(request).catch(() => savedPages(address, 503));
+  else if (request.destination !== "iframe" || !shownOffline.has(asker)) response = await preferNetwork(request, instead);
+
+  const isOffline = response === instead;
+  if (isOffline) shownOffline.add(address);
   else shownOffline.delete(address);
+  if (isPage(address)) served.set(resultingClientId, { version: isOffline ? name : versionOf(response).catch(() => ""), isOffline });
   return response;
 }
 
@@ -143,7 +183,7 @@ async function savedPages(address, status) {
   addresses.sort((one, other) => rank(one) - rank(other));
   const items = await Promise.all(addresses.map(async (saved) => {
     // The title is markup already.
-    const title = /<title>([^<]*)/.exec(await (await kept(saved)).text())?.[1].replace(/ · Faultline$/, "");
+    const title = /<title>([^<]*)/.exec(await (await match(saved, await versionWith(saved))).text())?.[1].replace(/ · Faultline$/, "");
     const link = isRun(saved) ? `${scope}#${saved.slice(runs.length).replaceAll("%2F", "/")}` : saved;
     return `<li><a href="${link}">${title}</a></li>`;
   }));

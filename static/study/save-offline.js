@@ -45,16 +45,14 @@ async function save() {
   for (let done = 0; done < addresses.length; done += BATCH) {
     const percent = Math.round((100 * done) / addresses.length);
     button.textContent = say(`Saving… ${percent}%`, `正在保存… ${percent}%`);
-    if (await keep(addresses.slice(done, done + BATCH))) continue;
-
-    await show();
-    status.textContent = say(
-      "Not everything could be saved. Check your connection and free storage, then reload this page and try again.",
-      "没能全部保存。请检查网络和存储空间，刷新本页后再试。",
-    );
-    return;
+    if (!(await keep(addresses.slice(done, done + BATCH)))) break;
   }
+
   await show();
+  status.textContent ||= say(
+    "Not everything could be saved. Check your connection and free storage, then reload this page and try again.",
+    "没能全部保存。请检查网络和存储空间，刷新本页后再试。",
+  );
 }
 
 if (canKeep) {

@@ -33,7 +33,7 @@ async function quiet(site, page) {
  */
 function limit(name, { kilobytes, protocols, ...options }, story) {
   test(`${name} downloads at most ${kilobytes} KB`, async (context) => {
-    const site = await serve({ compress: "gzip", cache: true });
+    const site = await serve({ compress: "gzip", cache: true, etags: true });
     const settings = { serviceWorkers: "allow", reducedMotion: "no-preference", picture: null, ...options };
     const { page, close } = await open(browser, "about:blank", settings);
     try {

@@ -65,6 +65,38 @@ for (const [name, attributes] of [["a plain frame", ""], ["a frame without an or
     }));
 }
 
+const SECRET = "#?secret=AbC123xyZ9";
+
+test("WordPress's frame opens, whether its fragment comes with the address or is appended later", () =>
+  framed(`${dies}?t=0us&lang=en&picture=timeline&embed=1${SECRET}`, { attributes: 'sandbox="allow-scripts"' }, async ({ page, frame, inside }) => {
+    await frame.locator(".app.embedded:not(.first-frame) #flow").waitFor();
+    await page.locator("iframe").evaluate((it, secret) => (it.src = it.src.replace(secret, "").replace(/2pc-[\w-]+/, "3pc-all-yes") + secret), SECRET);
+    await frame.locator("h1.question", { hasText: /third round/ }).waitFor();
+    await idle(inside);
+    assert.doesNotMatch(await frame.locator("body").innerText(), /secret/);
+  }));
+
+test("a scenario's page, the shop, SQL and a program open with WordPress's fragment", async () => {
+  for (const [path, shown] of [[`s/${dies.slice(2)}/`, "#flow"], ["#1/shop", ".send"], ["#1/sql?embed=1", ".sql-scroller"], ["#1/own", "#program-text"]]) {
+    const visit = await open(browser, site.url + path + SECRET, { reducedMotion: "reduce" });
+    await visit.page.locator(`.app:not(.first-frame) ${shown}`).first().waitFor({ state: "attached" });
+    assert.equal(await visit.page.locator("#topics").count(), 0, path);
+    assert.doesNotMatch(visit.page.url(), /secret/);
+    visit.assertQuiet();
+    await visit.close();
+  }
+});
+
+test("a frame without an origin opens the single file if the host lets it load no module", async () => {
+  const host = await serve({ policy: null });
+  const blog = await post(host, `<iframe width="720" height="480" title="A run" sandbox="allow-scripts" src="${host.url}#${dies}?embed=1${SECRET}"></iframe>`, { element: false });
+  const visit = await open(browser, blog.url, { reducedMotion: "reduce", serviceWorkers: "allow" });
+  await visit.page.frameLocator("iframe").locator(".app.embedded:not(.first-frame) #flow").waitFor();
+  assert.ok(visit.page.frames()[1].url().startsWith(`${host.url}faultline.html#${dies}?`));
+  await visit.close();
+  await Promise.all([blog.close(), host.close()]);
+});
+
 test("a frame says its first sentence before its run is there, and the run takes over without a jump", async () => {
   for (const said of ["", "&lang=zh", "&t=0us"]) {
     const frame = `<iframe name="run" width="720" height="480" title="A run" src="${site.url}#${dies}?embed=1${said}"></iframe>`;

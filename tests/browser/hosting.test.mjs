@@ -34,3 +34,33 @@ test("the documented header is the policy that the page carries, and changes not
     await site.close();
   }
 });
+
+for (const under of ["/", "/any/where/"]) {
+  test(`under ${under} every kind of page works on a host that strips slashes`, async () => {
+    const site = await serve({ under, stripsSlashes: true });
+    const pages = [
+      ["index.html#1/2pc-coordinator-dies", ".app:not(.first-frame) #flow"],
+      ["s/2pc-coordinator-dies/zh/?utm_source=chat", ".app:not(.first-frame) #flow"],
+      ["learn/2pc/", "html.with-scripts main"],
+      ["interview/#cards", "#reveal"],
+      ["course/", "html.with-scripts main"],
+      ["manual/sql/", "html.with-scripts main"],
+    ];
+    try {
+      for (const [path, shown] of pages) {
+        const visit = await open(browser, site.url + path, { reducedMotion: "reduce" });
+        const { page } = visit;
+        await page.locator(shown).waitFor();
+        assert.equal(new URL(page.url()).pathname, under + path.replace(/(index\.html)?[?#].*/, ""));
+        assert.equal(await page.locator("header.bar").first().evaluate((bar) => getComputedStyle(bar).display), "flex", `${path} has no styles`);
+        const links = await page.locator("header.bar a[href]").evaluateAll((all) => all.map(({ href }) => href));
+        assert.deepEqual(links.filter((link) => !link.startsWith(site.url)), [], path);
+        // The browser may preload files by the stripped address, which does no harm.
+        assert.deepEqual(visit.complaints.filter((complaint) => /Uncaught|Content Security Policy/.test(complaint)), [], path);
+        await visit.close();
+      }
+    } finally {
+      await site.close();
+    }
+  });
+}

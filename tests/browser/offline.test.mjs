@@ -2,7 +2,7 @@
 
 import { after, before, test } from "node:test";
 import assert from "node:assert/strict";
-import { cp, mkdtemp, readFile, readdir, rename, rm, writeFile } from "node:fs/promises";
+import { cp, mkdir, mkdtemp, readFile, readdir, rename, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join, relative } from "node:path";
 import { launch, open, started } from "./lib/browser.mjs";
@@ -35,7 +35,7 @@ const kept = (page) =>
   untilInPage(page, "the page is kept", async () => {
     const { active, scope } = (await navigator.serviceWorker.getRegistration()) ?? {};
     if (active?.state !== "activated" || !navigator.serviceWorker.controller) return false;
-    const [version] = /-[0-9a-f]{16}/.exec(document.querySelector("meta[name=faultline-module]").content);
+    const version = document.querySelector("meta[name=faultline-version]").content;
     const files = performance.getEntriesByType("resource").map(({ name }) => name).filter((name) => !name.split("#")[0].endsWith("/"));
     const wanted = [...files, location.origin + location.pathname];
     return (await Promise.all(wanted.map((file) => caches.match(file, { cacheName: `faultline ${scope} ${version}` })))).every(Boolean);
@@ -128,8 +128,9 @@ async function renewed(folder) {
   const names = await readdir(folder);
   const [, hash] = names.map((name) => /^page-([0-9a-f]+)\.js$/.exec(name)).find(Boolean);
   const other = [...hash].reverse().join("");
-  const anew = (text) => text.replaceAll(hash, other);
-  for (const page of (await filesIn(folder)).filter((file) => file.endsWith("index.html"))) {
+  const version = await readFile(join(folder, "version.txt"), "utf8");
+  const anew = (text) => text.replaceAll(hash, other).replaceAll(version, other);
+  for (const page of (await filesIn(folder)).filter((file) => /(index\.html|version\.txt)$/.test(file))) {
     await writeFile(join(folder, page), anew(await readFile(join(folder, page), "utf8")));
   }
   for (const name of names.filter((name) => name.includes(hash))) await rename(join(folder, name), join(folder, anew(name)));
@@ -206,9 +207,9 @@ test("an index of another version is not kept, and the caches of earlier service
     // As if the site were renewed between the page and the service worker's request for the index.
     const index = await readFile(join(folder, "index.html"), "utf8");
     await page.route(site.url, (route) => route.fulfill({ contentType: "text/html", body: index }), { times: 1 });
-    await writeFile(join(folder, "index.html"), index.replace(/page-[0-9a-f]+/g, "page-0123456789abcdef"));
+    await writeFile(join(folder, "index.html"), index.replace(/(faultline-version" content=")\w+/, "$1another"));
     await page.goto(site.url);
-    await until(page, "both attempts have ended", () => site.requests.filter(({ path }) => path === "/").length === 2);
+    await until(page, "the service worker has asked for the index", () => site.requests.some(({ path }) => path === "/"));
     await idle(page);
     assert.ok(!(await cachedFiles(page)).includes("/"));
 
@@ -331,4 +332,112 @@ test("Save for offline states its size and stores the whole path, which outlives
     await site.close();
     await rm(folder, { recursive: true });
   }
+});
+
+/** A host with the real offline scripts and two small pages, whose text and script each show their version. */
+async function smallSite(context, options) {
+  const folder = await mkdtemp(join(tmpdir(), "offline-"));
+  for (const name of ["sw.js", "offline.js"]) await cp(join(dist, name), join(folder, name));
+  const [restoring] = /<script id="restore-address">.*?<\/script>/.exec(await readFile(join(dist, "index.html"), "utf8"));
+  await mkdir(join(folder, "stop"));
+  async function deploy(version) {
+    const page = (up, more) => `<!doctype html>${restoring}<meta name="faultline-version" content="${version}"><title>A page</title>
+      <script src="${up}offline.js" type="module"></script><p>page ${version}</p>${more}`;
+    await writeFile(join(folder, "index.html"), page("./", ""));
+    await writeFile(join(folder, "stop/index.html"), page("../", '<script src="../stop.js"></script>'));
+    await writeFile(join(folder, "stop.js"), `document.querySelector("p").append(", script ${version}");`);
+    await writeFile(join(folder, "later.js"), `export default "${version}";`);
+    await writeFile(join(folder, "version.txt"), version);
+  }
+  await deploy("one");
+
+  const site = await serve({ root: folder, under: "/lab/", ...options });
+  const visit = await open(browser, site.url, { serviceWorkers: "allow" });
+  context.after(() => Promise.all([visit.close(), site.close(), rm(folder, { recursive: true })]));
+  const { page } = visit;
+  const save = (...files) => page.evaluate(async (addresses) => (await import("/lab/offline.js")).keep(addresses), files.map((file) => site.url + file));
+  const read = async (path) => {
+    await page.goto(site.url + path);
+    return page.locator("p").innerText();
+  };
+  return { site, page, deploy, save, read };
+}
+
+const STOP = ["offline.js", "stop.js", "stop/"];
+
+test("an update saves no script from the browser's cache beside a new page", async (context) => {
+  const { site, page, deploy, save, read } = await smallSite(context, { cache: true });
+  assert.ok(await save(...STOP));
+  await deploy("two");
+  await page.reload();
+  assert.ok(await save(...STOP));
+
+  site.down = true;
+  // Without the browser's own cache, only the saved copy can respond.
+  await (await page.context().newCDPSession(page)).send("Network.clearBrowserCache");
+  assert.equal(await read("stop/"), "page two, script two");
+});
+
+test("a page that was open during a deployment saves no new script beside its old pages", async (context) => {
+  const { site, deploy, save, read } = await smallSite(context);
+  assert.ok(await save(...STOP));
+  await deploy("two");
+  assert.equal(await save(...STOP, "later.js"), false);
+
+  site.down = true;
+  assert.equal(await read("stop/"), "page one, script one");
+});
+
+test("a saved page gets no file of another version, from a cache or from the host", async (context) => {
+  const { site, page, deploy, save, read } = await smallSite(context);
+  const later = () => page.evaluate(() => import("/lab/later.js").then((module) => module.default, () => "missing"));
+  assert.ok(await save(...STOP));
+  await deploy("two");
+  await page.reload();
+  assert.ok(await save("later.js"));
+
+  site.down = true;
+  assert.equal(await read("stop/"), "page one, script one");
+  site.down = false;
+  assert.equal(await later(), "missing");
+});
+
+test("the saved copy beats a host that fails, but not one that has removed the page", async (context) => {
+  const { site, page, save, read } = await smallSite(context);
+  assert.ok(await save(...STOP));
+  for (site.failure of [500, 502, 503, 429]) {
+    assert.equal(await read("stop/"), "page one, script one", `${site.failure}`);
+    await page.goto(`${site.url}other/`);
+    await page.getByRole("heading", { name: "This page is not saved for offline use" }).waitFor();
+  }
+
+  site.failure = 404;
+  assert.equal((await page.goto(`${site.url}stop/`)).status(), 404);
+});
+
+test("a host that strips slashes is saved too, and opens with or without them", async (context) => {
+  const { site, save, read } = await smallSite(context, { stripsSlashes: true });
+  assert.ok(await save(...STOP, ""));
+  assert.equal(await read("stop/"), "page one, script one");
+
+  site.down = true;
+  for (const path of ["stop/", "stop"]) assert.equal(await read(path), "page one, script one", path);
+  assert.equal(await read(""), "page one");
+});
+
+test("offline, a saved stop's buttons say which of their pages are not saved", async (context) => {
+  const site = await serve();
+  const visit = await open(browser, `${site.url}interview/`, phone);
+  context.after(() => Promise.all([visit.close(), site.close()]));
+  const { page } = visit;
+  await kept(page);
+  await page.goto(`${site.url}interview/tcc/`);
+  await kept(page);
+  assert.equal(await page.locator("[data-unsaved]").count(), 0);
+
+  site.down = true;
+  await page.reload();
+  await page.locator("#next[data-unsaved]").waitFor();
+  await page.getByRole("link", { name: "Read the chapter (not saved)" }).waitFor();
+  assert.equal(await page.getByRole("link", { name: /flashcards/ }).getAttribute("data-unsaved"), null);
 });

@@ -6,7 +6,7 @@
 //! - The worker's files move into a folder named after their content, so that a browser never pairs the page with a cached
 //!   worker of an earlier build.
 //! - Every build gets the fonts for its images (`fonts.rs`).
-//! - A release's scripts and style sheets are minified (`minify.rs`).
+//! - A release's scripts and style sheets are minified (`minify.rs`), and it gets the version that names its offline cache.
 
 use crate::builds::{self, Build};
 use crate::bundle::Edition;
@@ -22,6 +22,7 @@ const WORKER_FILES: [&str; 3] = ["worker.js", "worker_bg.wasm", WORKER_LOADER];
 const TUTORIALS: [&str; 2] = ["playground.md", "playground.zh.md"];
 /// Where `index.html` has the URL of the source code.
 const SOURCE_META: &str = "id=\"faultline-source\" content=";
+const VERSION_META: &str = "name=\"faultline-version\" content=";
 /// Says that the site has static pages.
 pub const PAGES_META: &str = "<meta name=\"faultline-pages\" content=\"\" />";
 
@@ -71,6 +72,9 @@ pub fn finish(staging: &Path, edition: Edition) -> Outcome {
     };
     let is_script = |name: &str| name.starts_with("boot-") || ["fault-line.js", "offline.js", "sw.js"].contains(&name);
     minify::minify(staging, |name| name.ends_with(".css") || is_script(name))?;
+    let version = files::hash(files::walk(staging))?;
+    files::replace(&index, &format!("{VERSION_META}\"\""), &format!("{VERSION_META}\"{version}\""))?;
+    files::write(&staging.join("version.txt"), version)?;
 
     say("Writing the chapters, the scenarios' pages and preview cards, and the single-file page");
     let folders = [staging, &target().join("cards"), &split::unsplit_folder()];

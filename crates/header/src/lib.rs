@@ -1,7 +1,7 @@
 //! The header of every page. Static pages write it with [`Header::html`], and the app renders the same from these constants.
 
 use faultline_text::{Language, Text};
-use maud::{Markup, html};
+use maud::{Markup, PreEscaped, html};
 
 /// Where a link leads.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -189,15 +189,22 @@ fn glyph(path: &str) -> Markup {
     }
 }
 
-/// The elements that keep a static page for offline use, given the site's built `index.html`. `root` leads to that. A development
-/// site, whose app has no chunks, keeps nothing.
-pub fn offline(index: &str, root: &str) -> Markup {
-    let content = |name: &str| Some(index.split_once(&format!("name=\"{name}\" content=\""))?.1.split_once('"')?.0);
-    let module =
-        content("faultline-module").filter(|_| content("faultline-parts").is_some_and(|parts| !parts.is_empty()));
+/// The script that every page begins with, from the site's built `index.html`. It precedes the page's own policy, which
+/// therefore need not allow it.
+pub fn restore_address(index: &str) -> Markup {
+    let script = index.split_once("<script id=\"restore-address\">").and_then(|(_, rest)| rest.split_once("</script>"));
     html! {
-        @if let Some(module) = module {
-            meta name="faultline-module" content=(module);
+        @if let Some((script, _)) = script { script { (PreEscaped(script)) } }
+    }
+}
+
+/// The elements that keep a static page for offline use, given the site's built `index.html`. `root` leads to that. A development
+/// site has no version, and keeps nothing.
+pub fn offline(index: &str, root: &str) -> Markup {
+    let version = index.split_once("name=\"faultline-version\" content=\"").and_then(|(_, rest)| rest.split_once('"'));
+    html! {
+        @if let Some((version, _)) = version.filter(|(version, _)| !version.is_empty()) {
+            meta name="faultline-version" content=(version);
             script src={ (root) "offline.js" } type="module" {}
         }
     }

@@ -56,6 +56,7 @@ impl Document<'_> {
         Ok(html! {
             head {
                 meta charset="utf-8";
+                (self.shell.restore_address())
                 meta http-equiv="Content-Security-Policy" content=(POLICY);
                 meta name="viewport" content="width=device-width, initial-scale=1";
                 meta name="color-scheme" content="light dark";

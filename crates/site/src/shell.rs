@@ -115,6 +115,10 @@ impl Shell {
         replaced(&page, &[("<title>Faultline</title>", &head.0), (BODY, &format!("{BODY}{}\n", frame.0))])
     }
 
+    pub(crate) fn restore_address(&self) -> Markup {
+        faultline_header::restore_address(&self.page)
+    }
+
     /// The elements that name the icon and the worker, and keep a document for offline use. `up` leads to the site's root.
     pub(crate) fn shared_head(&self, up: &str) -> Result<Markup, Failure> {
         let icon = between(&self.page, "<link rel=\"icon\"", "/>")?.replace("./", up);

@@ -1,5 +1,6 @@
 // A static file server with the strictest headers that a host might send, so that what passes here passes anywhere.
 
+import { createHash } from "node:crypto";
 import { createServer } from "node:http";
 import { readdir, readFile } from "node:fs/promises";
 import { existsSync } from "node:fs";
@@ -15,8 +16,8 @@ export const dist = process.env.FAULTLINE_SITE_FOLDER ?? fileURLToPath(new URL("
 
 /** What the page must live under when its host sends it as a header. */
 export const strictPolicy =
-  "default-src 'self'; script-src 'self' 'wasm-unsafe-eval'; worker-src 'self'; style-src 'self'; img-src 'self' data: blob:; " +
-  "object-src 'none'; base-uri 'none'; form-action 'none'";
+  "default-src 'self'; script-src 'self' 'wasm-unsafe-eval' 'sha256-EAfGb7NrQpPx9iim6d8rv4HXyHIh5c87pJ4O+gCBZI8='; " +
+  "worker-src 'self'; style-src 'self'; img-src 'self' data: blob:; object-src 'none'; base-uri 'none'; form-action 'none'";
 
 const types = {
   ".html": "text/html; charset=utf-8",
@@ -55,10 +56,12 @@ export async function filesIn(folder) {
  * - `headers`: further headers.
  * - `compress`: answers with Brotli or gzip, where the browser accepts it, or only with "gzip". A benchmark gets the best compression, done
  *   before the first request, so that nobody measures how long it takes.
+ * - `etags`: responds with 304 if the browser's copy is current, which `requests` leaves out.
+ * - `stripsSlashes`: redirects `x/`, `x/index.html` and `x.html` to `x`, as Vercel and Firebase can.
  * - `cache`: lets the browser cache everything, so that `requests` misses repeated ones. Not in a benchmark.
  *
  * Returns `origin`, `url` (of `under`), `requests` (path, status and bytes sent of each), `down` (while it is true nobody
- * gets an answer), `close()`, `has(address)`: whether the folder has a file for it, and `weigh()`: what
+ * gets an answer), `failure` (a status that every request gets while it is set), `close()`, `has(address)`: whether the folder has a file for it, and `weigh()`: what
  * everything requested so far weighs, each file once and `without` some, as { raw, brotli, gzip }.
  */
 export async function serve({
@@ -69,6 +72,8 @@ export async function serve({
   policy = strictPolicy,
   headers = {},
   compress = false,
+  etags = false,
+  stripsSlashes = false,
   cache = false,
 } = {}) {
   if (root === dist && !existsSync(join(dist, "index.html"))) {
@@ -103,9 +108,20 @@ export async function serve({
   const site = { down: false, cache };
   const server = createServer(async (request, response) => {
     if (site.down) return request.socket.destroy();
-    const path = decodeURIComponent(new URL(request.url, "http://any").pathname);
+    if (site.failure) return response.writeHead(site.failure, { "Content-Type": "text/html" }).end("The host has failed");
+    const { pathname, search } = new URL(request.url, "http://any");
+    let path = decodeURIComponent(pathname);
+    if (stripsSlashes) {
+      const stripped = pathname.replace(/\/(index\.html)?$|\.html$/, "") || "/";
+      if (stripped !== pathname) return response.writeHead(308, { Location: stripped + search }).end();
+      if (!extname(path) && path !== "/") path += (await read(`${path}/`)) ? "/" : ".html";
+    }
     let body = await read(path);
     const status = body ? 200 : 404;
+    if (etags && body) {
+      response.setHeader("ETag", `"${createHash("sha1").update(body).digest("hex")}"`);
+      if (request.headers["if-none-match"] === response.getHeader("ETag")) return response.writeHead(304).end();
+    }
     body ??= Buffer.from("Not found");
     response.setHeader("Content-Type", types[extname(path)] ?? types[status === 200 ? ".html" : ""] ?? "text/plain");
     response.setHeader("X-Content-Type-Options", "nosniff");

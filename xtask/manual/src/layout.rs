@@ -51,6 +51,7 @@ pub fn document(links: &Links, article: &Article, navigation: &Navigation, asset
         html lang=(say("en", "zh-Hans")) {
             head {
                 meta charset="utf-8";
+                (faultline_header::restore_address(&assets.front_page))
                 meta http-equiv="Content-Security-Policy" content=(POLICY);
                 meta name="viewport" content="width=device-width, initial-scale=1";
                 meta name="color-scheme" content="light dark";

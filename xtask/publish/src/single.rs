@@ -34,9 +34,11 @@ pub fn write(folder: &Path, unsplit: &Path) -> Outcome {
     let mut scripts = Vec::new();
     let mut styles = Vec::new();
     html = without(&html, "<link rel=\"modulepreload\"")?;
-    for name in ["module", "worker", "parts", "figure-parts", "pages"] {
+    for name in ["module", "worker", "parts", "figure-parts", "version", "pages"] {
         html = without(&html, &format!("<meta name=\"faultline-{name}\""))?;
     }
+    // This page is no folder, and has no relative URL.
+    html = replace_once(&html, between(&html, "<script id=\"restore-address\">", "</script>")?, "")?;
     let script = inlinable(&read(&folder.join(&boot))?, "script")?;
     html = replace_once(
         &html,
