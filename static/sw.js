@@ -114,6 +114,9 @@ async function versionWith(address, ...askers) {
 async function fromHost(request) {
   const response = await fetch(request);
   if (response.status >= 500 || response.status === 429) throw new Error(`${request.url}: ${response.status}`);
+  // The browser remembers a redirect even without a network, and without its slash the front page is outside the scope.
+  const mayLeaveScope = response.type === "opaqueredirect" && request.mode === "navigate" && plain(request.url) === scope;
+  if (mayLeaveScope) await fromHost(new Request(scope.slice(0, -1), { method: "HEAD", redirect: "manual", cache: "no-store" }));
   return response;
 }
 

@@ -77,7 +77,7 @@ test("WordPress's frame opens, whether its fragment comes with the address or is
   }));
 
 test("a scenario's page, the shop, SQL and a program open with WordPress's fragment", async () => {
-  for (const [path, shown] of [[`s/${dies.slice(2)}/`, "#flow"], ["#1/shop", ".send"], ["#1/sql?embed=1", ".sql-scroller"], ["#1/own", "#program-text"]]) {
+  for (const [path, shown] of [[`s/${dies.slice(2)}/`, "#flow"], ["#1/shop", ".shop[aria-busy=false]"], ["#1/sql?embed=1", ".sql-scroller"], ["#1/own", "#program-text"]]) {
     const visit = await open(browser, site.url + path + SECRET, { reducedMotion: "reduce" });
     await visit.page.locator(`.app:not(.first-frame) ${shown}`).first().waitFor({ state: "attached" });
     assert.equal(await visit.page.locator("#topics").count(), 0, path);
