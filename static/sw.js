@@ -65,7 +65,7 @@ async function keepAll(addresses, version) {
     return { address, kept, response: (isHashed(address) && (await match(address))) || (await copyOf(address, mode)) };
   };
   const store = async ({ address, kept, response }, isOfVersion) => {
-    if (!response?.ok || !isOfVersion) return Boolean(kept) || response?.status === 404;
+    if (!response?.ok || !isOfVersion) return Boolean(kept) || [403, 404].includes(response?.status);
     await cache.put(address, response);
     return true;
   };
