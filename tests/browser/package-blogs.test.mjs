@@ -97,6 +97,7 @@ const recipes = {
   MkDocs: {
     command: ["mkdocs", "build", "--strict", "--config-file", "offline.yml"],
     previews: ["mkdocs serve --config-file offline.yml --dev-addr 127.0.0.1:PORT"],
+    withoutSlashes: "--no-directory-urls",
     path: "docs/post.md",
     built: "site",
     files: {
@@ -159,9 +160,10 @@ async function read(blog, { built, address = "post/" }, { embeds, blocks, links,
 }
 
 /** Plays the post's embed on hosts that treat folders in their own ways, and follows its link to the full page. */
-async function readElsewhere(blog, { built, previews, address = "post/" }) {
+async function readElsewhere(blog, { command, withoutSlashes, built, previews, address = "post/" }) {
+  if (withoutSlashes) await succeed(blog, [...command, withoutSlashes]);
   const stripping = () => serve({ root: join(blog.folder, built), under: "/blog/", policy: null, stripsSlashes: true });
-  for (const start of [stripping, ...previews.map((command) => () => blog.preview(command.split(" ")))]) {
+  for (const start of [stripping, ...previews.map((line) => () => blog.preview(line.split(" ")))]) {
     const site = await start();
     const visit = await open(browser, "about:blank", { reducedMotion: "reduce" });
     try {
