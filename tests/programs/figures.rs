@@ -45,7 +45,7 @@ fn a_programs_lock_is_a_padlock_and_what_its_property_reads_turns_red() {
     assert!(locked.contains("shackle") && locked.contains(">TTL 10 s<") && !locked.contains("wrong"), "{locked}");
     let expired = markup(event_saying(&run, "“lock” expires in Redis, so Worker 1 no longer holds it"));
     assert!(!expired.contains("shackle"), "{expired}");
-    event_saying(&run, "Kafka gets no ack in time and delivers r-42 to Worker 2");
+    event_saying(&run, "Queue gets no ack in time and delivers r-42 to Worker 2");
 
     let violation = event_saying(&run, "Card provider sets paid to 160 and returns paid to Worker 1");
     let red: Vec<_> = live(&run, violation).into_iter().filter(|(_, svg)| svg.contains("wrong")).collect();

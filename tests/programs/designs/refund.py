@@ -6,7 +6,7 @@ LEASE = param(seconds(10))
 
 class Gateway(Node):
     def main(self):
-        kafka.publish("r-42")
+        queue.publish("r-42")
 
 
 class Worker(Node):
@@ -34,7 +34,7 @@ class Provider(Node):
 
 gateway = Gateway()
 workers = many(Worker, 2)
-kafka = Queue(to=workers, redeliver=seconds(12))
+queue = Queue(to=workers, redeliver=seconds(12))
 redis = Redis()
 postgres = Database(refunds={"r-42": "pending"})
 provider = Provider()  # label: Card provider
