@@ -43,6 +43,7 @@ test("from the front page, a starter fails on its own lines, and a correct answe
     assert.deepEqual([await page.locator("#hints li").count(), await page.locator("#explanation").isVisible()], [1, false]);
     await paste(page, SOLUTION.replace("key = order", "key = ORDERS"));
     await page.locator("#result[data-stale*=changed]").waitFor();
+    assert.equal(await page.locator("#result .headline").isVisible(), false, "the verdict has gone");
     assert.match(await graded(page), /cannot run yet/);
     await page.locator("#answer-code .message", { hasText: "“ORDERS” belongs to the given code" }).waitFor();
 

@@ -21,6 +21,9 @@ test("a correct protocol, asked from the start: nothing breaks, and what was cov
     assert.ok(visit.requests.some(asksForWorker), "the worker searched");
     assert.equal(await page.locator("#speech").innerText(), said);
     assert.ok(await page.locator("#explore-more").isVisible(), "one fault more is offered");
+
+    await page.locator("input[value=restart]").check();
+    await page.locator("#explore-answer .outcome").waitFor({ state: "detached" });
   });
 });
 

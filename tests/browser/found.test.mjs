@@ -4,6 +4,7 @@ import { test } from "node:test";
 import assert from "node:assert/strict";
 import { actions, address, section } from "./lib/laboratory.mjs";
 import { found, visiting } from "./lib/search.mjs";
+import { idle } from "./lib/wait.mjs";
 
 const broken = "1/2pc?mistake=prepared-timeout-commit&t=0ms";
 const faults = (page) => page.locator(".faults .fault .notation:not(#new-fault)");
@@ -81,7 +82,7 @@ test("editing a counterexample's faults keeps it, and undo leads back through it
   });
 });
 
-test("whoever goes on meanwhile is not interrupted: the answer waits in its section", async () => {
+test("an edit during a search ends it, and no counterexample replaces the edited run", async () => {
   await visiting(`${broken}&view=explore`, async (page) => {
     await actions(page);
     // The search has no time to end between the two.
@@ -90,8 +91,8 @@ test("whoever goes on meanwhile is not interrupted: the answer waits in its sect
       document.querySelector(".to-break button.row").click();
     });
     await page.locator("#explore-stop:disabled").waitFor();
-    await page.locator("#explore-answer").getByRole("link", { name: "Show the counterexample" }).waitFor();
-    assert.equal(await page.locator(".trial").count(), 0);
+    await idle(page);
+    assert.deepEqual([await page.locator("#explore-answer").innerText(), await page.locator(".trial").count()], ["", 0]);
   });
 });
 

@@ -160,6 +160,34 @@ test("examples, pasted text and gzip are checked, and the page says what it dete
   await visit.close();
 });
 
+test("a verdict goes when its history is edited, whether that came from an example or from a link", async () => {
+  const visit = await laboratory(browser, site, "1/history", { permissions: ["clipboard-read", "clipboard-write"] });
+  const { page } = visit;
+  const field = page.getByLabel("Paste a history");
+  const valid = "client,op,value,start,end\na,write,1,10,20\nb,read,1,30,40";
+  async function typeOver() {
+    await says(page, "Not linearizable.");
+    await field.selectText();
+    await page.keyboard.type(valid.slice(0, 6));
+    await page.locator("#own-history .narration").waitFor({ state: "detached" });
+    assert.equal(await page.locator(".judged-history, #own-history fieldset").count(), 0);
+    await page.keyboard.type(valid.slice(6));
+    assert.equal(await field.inputValue(), valid);
+    await button(page, "Check the text").click();
+    await says(page, /^Linearizable/);
+  }
+
+  await button(page, "Lost write").click();
+  await button(page, "Copy link").click();
+  await page.locator("#speech", { hasText: "Link copied" }).waitFor();
+  const link = await page.evaluate(() => navigator.clipboard.readText());
+  await typeOver();
+  await page.goto(link);
+  await typeOver();
+  visit.assertQuiet();
+  await visit.close();
+});
+
 test("a dropped file clears the example from the text box, and is read across midnight", async () => {
   const visit = await laboratory(browser, site, "1/history");
   const { page } = visit;

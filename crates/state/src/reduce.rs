@@ -40,8 +40,10 @@ impl State {
         // The conditions keep the code of searches out of the initial load.
         let has_counterexample = state.player.saved_run.is_some() || !state.player.kept.is_empty();
         let refuting = has_counterexample.then(|| design::prepare(&mut state, &action)).flatten();
+        let origin = design::Origin::of(&action);
         state.act(action);
         if state.inquiry.is_some() {
+            design::drop_outdated_result(self, &mut state, origin);
             design::search_again(&mut state);
         }
         if let Some(counterexample) = refuting {

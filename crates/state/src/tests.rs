@@ -36,6 +36,34 @@ fn add(state: &State, fault: &str) -> Action {
 }
 
 #[test]
+fn a_searchs_result_goes_when_its_run_changes() {
+    use exploring::command::Command;
+    use exploring::inquiry::SubmittedTask;
+    use faultline_scenario::link::Link;
+    use faultline_search::{Request, sweep};
+    use faultline_worker::work::Task;
+
+    let searching = |task: fn(&Link) -> Task| {
+        let opened = page("1/2pc?t=0ms");
+        after(&opened, Action::Explore(Command::Ask(Box::new(SubmittedTask::about(&opened.player, task)))))
+    };
+    let visit = |link: &str| Action::Visit(link.to_owned());
+
+    let advanced = searching(|link| Task::SearchFaults(Request::of(link)));
+    assert!(after(&advanced, Action::Open(None)).inquiry.is_some());
+    for change in [add(&advanced, "crash=c@1ms"), Action::Change(ScenarioEdit::Seed(9)), visit("1/2pc?participants=2")]
+    {
+        assert!(after(&advanced, change).inquiry.is_none());
+    }
+
+    // Each cell of a sweep is a link.
+    let swept = searching(|link| Task::Sweep(sweep::Request::of(link)));
+    assert!(after(&swept, visit("1/2pc?participants=2")).inquiry.is_some());
+    assert!(after(&swept, visit("1/3pc")).inquiry.is_none());
+    assert!(after(&swept, add(&swept, "crash=c@1ms")).inquiry.is_none());
+}
+
+#[test]
 fn an_address_round_trips() {
     for link in ["1/", "1/2pc-all-yes", "1/2pc?seed=7&t=1ms&view=faults", "1/compare/locks", "1/nonsense?x"] {
         assert_eq!(address::of(&page(link)), link);

@@ -136,6 +136,11 @@ impl FormState {
     }
 }
 
+fn is_from_form(asked: &SubmittedTask) -> bool {
+    asked.mistake.is_none()
+        && matches!(asked.task, Task::SearchFaults(_) | Task::SearchOrders(_) | Task::RunSeeds(..) | Task::LoadTest(..))
+}
+
 pub type FormHandle = UseStateHandle<FormState>;
 
 #[component]
@@ -150,9 +155,12 @@ pub fn Form(AppProps { app }: &AppProps) -> Html {
             app.dispatcher.emit(Action::Explore(Command::Ask(Box::new(form_state.asked(&app.now().state.player)))));
         })
     };
+    // A result must not stand under a form that asks something else.
+    let is_answered = app.state.inquiry.as_ref().is_some_and(|inquiry| is_from_form(&inquiry.asked));
+    let onchange = is_answered.then(|| app.dispatcher.on(|_: Event| Action::Explore(Command::CloseResult)));
     let translate = |en, zh| app.text(&Text::new(en, zh));
     html! {
-        <form class="asks" {onsubmit}>
+        <form class="asks" {onsubmit} {onchange}>
             { fields::modes(app, &form_state) }
             { match form_state.mode {
                 Mode::Faults => html! {

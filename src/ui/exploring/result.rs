@@ -120,7 +120,7 @@ fn question(app: &AppContext, inquiry: &Inquiry) -> Html {
     }
 }
 
-/// A warning if the run has been changed since the search.
+/// A warning while one of the search's own runs has replaced the run that it searched.
 fn stale(app: &AppContext, inquiry: &Inquiry) -> Html {
     let (own, _) = own_run(&app.state.player);
     let warning =

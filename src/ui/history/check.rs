@@ -34,7 +34,16 @@ thread_local! {
 
 /// Opens a file on the history page, from any page.
 pub fn open_file(file: File) {
-    FILE.set(Some(file));
+    replace(Some(file));
+}
+
+/// Closes the history that is being checked, be it a file or a link, and its verdict with it.
+pub fn close() {
+    replace(None);
+}
+
+fn replace(file: Option<File>) {
+    FILE.set(file);
     // Neither fails in the page's own window.
     drop(window().location().set_hash(HISTORY));
     drop(Event::new(FILE_OPENED_EVENT).and_then(|event| window().dispatch_event(&event)));

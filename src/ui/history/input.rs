@@ -1,7 +1,7 @@
 //! The ways to give the page a history: a file, pasted text, or an example. The text is stored as a draft.
 
 use super::QUESTION;
-use super::check::open_text;
+use super::check::{close, open_text};
 use crate::ui::context::AppContext;
 use crate::ui::environment::window;
 use crate::ui::history::file_chooser::file_chooser;
@@ -83,6 +83,7 @@ pub fn Input(InputProps { app, file, has_link }: &InputProps) -> Html {
         move |event: InputEvent| {
             let Edit { text, input, .. } = Edit::of(&event.target_unchecked_into(), &event);
             drafts::change(|drafts| document.borrow_mut().edit(drafts, text, input));
+            close();
             redraw.force_update();
         }
     };
@@ -96,6 +97,7 @@ pub fn Input(InputProps { app, file, has_link }: &InputProps) -> Html {
                 open.emit(("", draft.content.text));
             } else if choice == drafts::DELETE && drafts::delete(&app, drafts::find(Kind::History, &text)) {
                 document.replace(document_of(String::new()));
+                close();
                 redraw.force_update();
             }
         }

@@ -28,7 +28,7 @@ pub enum Command {
     Compare(bool),
     /// On a narrow screen, shows the default search's result or the run.
     ShowResult(bool),
-    /// Closes the default search's result, after which edits are no longer searched.
+    /// Closes a search's result. After the default search's, edits are no longer searched.
     CloseResult,
     /// Keeps the counterexample as the user's run.
     Keep,
@@ -51,7 +51,7 @@ pub(crate) fn changes_nothing(state: &State, command: &Command) -> bool {
         // An overlay is closed first.
         Command::Return => state.player.saved_run.is_none() || state.help,
         Command::ShowResult(shows) => state.default_search().is_none_or(|it| !it.is_in_front && !shows),
-        Command::CloseResult => state.default_search().is_none(),
+        Command::CloseResult => state.inquiry.is_none(),
         Command::Keep | Command::Compare(_) => state.player.saved_run.is_none(),
     }
 }

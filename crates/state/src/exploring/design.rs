@@ -13,6 +13,7 @@ use faultline_scenario::link::Picture;
 use faultline_scenario::untriggered::untriggered;
 use faultline_scenario::window::long_enough;
 use faultline_text::Text;
+use faultline_worker::work::Task;
 
 const FAULT_AVOIDED: Text = Text::new(
     "Removed a fault that can no longer trigger after this change",
@@ -113,6 +114,43 @@ pub(crate) fn searched_design(state: &State) -> Option<&Scenario> {
     let searched = &search.asked.scenario;
     let design = Scenario { until: searched.until, ..without_counterexample(player) };
     (is_unchanged && !player.kept.is_empty() && searched.eq_with_assumptions(&design)).then_some(searched)
+}
+
+/// Where a change of the user's run comes from.
+#[derive(Clone, Copy)]
+pub(crate) enum Origin {
+    Search,
+    Link,
+    Edit,
+}
+
+impl Origin {
+    pub(crate) fn of(action: &Action) -> Origin {
+        match action {
+            Action::Explore(_) => Origin::Search,
+            Action::Visit(_) => Origin::Link,
+            _ => Origin::Edit,
+        }
+    }
+}
+
+/// Closes any other search once the run is no longer the one that it searched. It stays while the user looks at one of its
+/// own runs: a kept counterexample, or a cell of a sweep.
+pub(crate) fn drop_outdated_result(before: &State, state: &mut State, origin: Origin) {
+    let Some(inquiry) = state.inquiry.as_ref().filter(|_| state.default_search().is_none()) else { return };
+    let asked = &inquiry.asked;
+    let design = &own_run(&state.player).0.scenario;
+    let is_unchanged = [&asked.scenario, &own_run(&before.player).0.scenario].contains(&design);
+    let is_own_run = match origin {
+        Origin::Search => true,
+        Origin::Link => matches!(asked.task, Task::Sweep(_)) && asked.scenario.protocol.id() == design.protocol.id(),
+        Origin::Edit => false,
+    };
+
+    // A mistake is searched in a run of its own.
+    if !is_unchanged && !is_own_run && asked.mistake.is_none() {
+        state.inquiry = None;
+    }
 }
 
 /// Starts the default search again if the design is no longer the one that it searched.
