@@ -6,6 +6,7 @@ use faultline_figure::ShownRun;
 use faultline_figure::live::{Grade, Observer, Outcome, Pace};
 use faultline_figure::outline::RowKind;
 use faultline_figure::ownership::Colour;
+use faultline_picture::flow::Area;
 use faultline_picture::live::figure::{Animation, Figure};
 use faultline_picture::live::{Key, Sprite, Stage};
 use faultline_sim::time::{Instant, Span};
@@ -120,6 +121,17 @@ fn an_ending_keeps_its_decisive_messages() {
     let messages: Vec<_> = ending.sprites.iter().filter(|it| matches!(it.key, Key::Message(_))).collect();
     assert!(matches!(&messages[..], [only] if only.svg.contains("statement")));
     assert!(ending.node("b").svg.contains("¥30"), "the message has arrived");
+}
+
+#[test]
+fn a_rejected_write_rests_at_its_receiver_and_says_so() {
+    let ending = Ending::of("aws-2025", 2);
+    let write = ending.sprites.iter().find(|it| matches!(it.key, Key::Message(_))).unwrap();
+    assert!(write.svg.contains(">Apply 2 (rejected)<") && !write.svg.contains("delayed"), "{}", write.svg);
+
+    let [label, receiver] = [write, ending.node("route53")].map(|sprite| sprite.bounds.unwrap());
+    let around = Area { x: label.x - 20.0, y: label.y - 20.0, width: label.width + 40.0, height: label.height + 40.0 };
+    assert!(around.meets(&receiver), "{label:?} is far from {receiver:?}");
 }
 
 #[test]
@@ -312,5 +324,42 @@ fn a_gif_has_the_whole_of_a_status_that_is_wider_than_its_client() {
     let zoom = cell.split_once("scale(").map_or(1.0, |(_, rest)| rest.split_once(')').unwrap().0.parse().unwrap());
     for (left, right) in spans(cell.split_once("</svg>").unwrap().0) {
         assert!(numbers[0] <= left * zoom && right * zoom <= numbers[0] + numbers[2], "{left}–{right} in {view_box}");
+    }
+}
+
+mod release {
+    use super::*;
+    use faultline_sim::trace::StepKind;
+
+    #[test]
+    #[ignore = "release"]
+    fn no_ending_draws_a_delivered_message_as_in_flight() {
+        let mut delivered = 0;
+        for listed in KNOWN.sandboxes() {
+            let sandbox = listed.scenario_spec.id.strip_suffix("-sandbox").unwrap();
+            let tries = run(&format!("1/{sandbox}-sandbox")).composition().tries.len();
+            for index in 0..tries {
+                let Ending { player, outcome, .. } = Ending::of(sandbox, index);
+                let trace = &player.run.trace;
+                for size in SIZES {
+                    let mut stage = Stage::of(&player.run, size, Language::English);
+                    stage.mark(Some(&outcome));
+                    for sprite in frame(&player.run, &mut stage, player.now) {
+                        let Key::Message(message) = sprite.key else { continue };
+                        let last = trace.message(message).ends.last().map(|end| trace.steps[*end as usize]);
+                        let has_arrived =
+                            last.is_some_and(|step| step.at <= player.now && matches!(step.kind, StepKind::Deliver(_)));
+                        let description = sprite.description.unwrap();
+                        let says_so = description.ends_with("(delivered)") || description.ends_with("(rejected)");
+                        assert_eq!(says_so, has_arrived, "{sandbox}, try {index}: {description}");
+
+                        // Only a label can say what it is.
+                        assert!(!has_arrived || size != SIZES[2] || !sprite.is_shrunk, "{sandbox}: {description}");
+                        delivered += usize::from(has_arrived);
+                    }
+                }
+            }
+        }
+        assert!(delivered > 0);
     }
 }

@@ -5,11 +5,12 @@ use crate::description::render::Presentation;
 use crate::description::{Description, find};
 use crate::node::{Instance, ProgramNode};
 use crate::parameters::{FSYNC, LATENCY};
+use crate::payload::Item;
 use crate::{about, database, names, narration, picture, properties, titles, views};
 use faultline_check::Property;
 use faultline_check::measure::{Finished, Measure, traffic};
 use faultline_components::timing::{LATENCY_MODEL, LatencyModel};
-use faultline_lang::{Error, Snapshot, normalize};
+use faultline_lang::{Body, Error, Snapshot, normalize};
 use faultline_protocol::annotation::AnnotationTable;
 use faultline_protocol::assumptions::DUPLICATES;
 use faultline_protocol::card::{Card, MessageLabel};
@@ -303,6 +304,10 @@ impl Protocol for Program {
             .labels(instance)
             .and_then(|presentation| presentation.label(&nodes, message, &context.topology.renamed));
         declared.or_else(|| picture::label(&instance.system, message))
+    }
+
+    fn is_error(&self, message: &Message) -> bool {
+        Item::message(&*message.payload).is_some_and(|sent| matches!(sent.body, Body::Failure { .. }))
     }
 
     fn scenarios(&self) -> &'static [ScenarioSpec] {

@@ -325,6 +325,10 @@ pub trait Protocol: Sync {
     fn label(&self, _message: &Message, _context: &EventContext, _values: &Values) -> Option<MessageLabel> {
         None
     }
+    /// Whether a message is the error response to a request.
+    fn is_error(&self, _message: &Message) -> bool {
+        false
+    }
     /// Its key placement, if it has a [`Panel::Ring`].
     fn hashing(&self) -> Option<&'static Hashing> {
         None

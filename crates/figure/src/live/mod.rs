@@ -21,7 +21,7 @@ pub use controls::{Choice, Controls, Tool};
 pub(crate) use guide::halfway;
 pub use guide::{Guide, Stop};
 pub use input::{Applied, Input};
-pub use moment::{Flight, Moment, Observer};
+pub use moment::{Arrival, Flight, Moment, Observer};
 pub use outcome::{Grade, Outcome};
 pub use pace::Pace;
 pub use played::Played;

@@ -12,14 +12,14 @@ use faultline_scenario::Scenario;
 use faultline_scenario::replay::Replay;
 use faultline_sim::fault::Fault;
 use faultline_sim::time::Instant;
-use faultline_sim::trace::{EventIndex, Loss, Message, MessageIndex, NodeId, StepKind};
+use faultline_sim::trace::{EventIndex, Loss, Message, MessageIndex, NodeId, Step, StepKind};
 
 /// After a seek, captions come from this many events. That bounds the work, however long the run is.
 const EVENTS_BEHIND: EventIndex = 96;
 /// Only the latest messages in flight are listed.
 const FLIGHTS_MAX: usize = 256;
 
-/// A message in flight.
+/// A message in flight, or one that stays in the picture because it explains a try's result.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Flight {
@@ -29,24 +29,40 @@ pub struct Flight {
     /// When it is delivered or lost, unless that is after the end of the run.
     pub ends: Option<Instant>,
     pub loss: Option<Loss>,
-    /// It has arrived, and stays in the picture because it explains a try's result.
-    pub is_kept: bool,
+    /// `None` while it is in flight.
+    pub arrival: Option<Arrival>,
+}
+
+/// What has become of a message at its receiver.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Arrival {
+    Delivered,
+    /// The receiver has responded with an error at once.
+    Rejected,
 }
 
 impl Flight {
     /// The latest message of this name that has been delivered by an event.
     pub(super) fn kept(run: &ShownRun, name: &[String; 3], event: EventIndex) -> Option<Flight> {
         let (trace, topology) = (&run.trace, &run.topology);
-        let message = (0..=event).rev().find_map(|event| {
+        let (message, delivery) = (0..=event).rev().find_map(|event| {
             let StepKind::Deliver(message) = trace.event(event).kind else { return None };
             let own = trace.message(message).name;
-            ([topology.name(own.from), own.kind, topology.name(own.to)] == *name).then_some(message)
+            ([topology.name(own.from), own.kind, topology.name(own.to)] == *name).then_some((message, event))
         })?;
 
         let sent = Observer::default().moment(run, trace.event_of(trace.message(message).sent));
         let mut flight = sent.flights.into_iter().find(|flight| flight.message == message)?;
         flight.label.is_routine = false;
-        Some(Flight { ends: None, loss: None, is_kept: true, ..flight })
+
+        let is_rejection = |step: &Step| {
+            let StepKind::Send(response) = step.kind else { return false };
+            let response = trace.message(response);
+            response.name.to == trace.message(message).name.from && run.scenario.protocol.is_error(response)
+        };
+        let is_rejected = trace.steps_of(delivery).iter().any(is_rejection);
+        let arrival = if is_rejected { Arrival::Rejected } else { Arrival::Delivered };
+        Some(Flight { ends: Some(trace.event(delivery).at), loss: None, arrival: Some(arrival), ..flight })
     }
 }
 
@@ -188,6 +204,6 @@ fn flight(run: &ShownRun, event: EventIndex, message: MessageIndex, label: Optio
         sent: steps[*sent as usize].at,
         ends: end.map(|end| end.at),
         loss: end.and_then(|end| if let StepKind::Lose(_, loss) = end.kind { Some(loss) } else { None }),
-        is_kept: false,
+        arrival: None,
     }
 }

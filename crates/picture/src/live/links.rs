@@ -57,7 +57,7 @@ pub(super) fn highlights(source: &Source) -> Vec<Sprite> {
         let name = source.run.trace.message(flight.message).name;
         let link @ [one, other] = between(name.from, name.to);
         let colour = source.colour_of(flight.message);
-        let is_plain = colour.is_none() && !flight.is_kept;
+        let is_plain = colour.is_none() && flight.arrival.is_none();
         if is_plain || is_cut(source, name.from, name.to) || sprites.iter().any(|it| it.key == Key::Link(link)) {
             continue;
         }
@@ -65,7 +65,8 @@ pub(super) fn highlights(source: &Source) -> Vec<Sprite> {
         let mut path = Path::default();
         source.routes.between(one, other).draw(&mut path);
         let mut text = String::new();
-        svg::path(&mut text, &stroked(if flight.is_kept { "stem link decisive" } else { "stem link" }, colour), path);
+        let class = if flight.arrival.is_some() { "stem link decisive" } else { "stem link" };
+        svg::path(&mut text, &stroked(class, colour), path);
         sprites.push(Sprite::new(Key::Link(link), Point::ORIGIN, &text));
     }
     sprites

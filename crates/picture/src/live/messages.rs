@@ -1,5 +1,6 @@
 //! Messages in flight: labels that travel along their routes, in their owners' colours. One that finds no free room shrinks
-//! to a dot. Under load all are dots, coloured by age, and a dropped request falls off its route.
+//! to a dot. Under load all are dots, coloured by age, and a dropped request falls off its route. A message that a try's ending
+//! keeps rests at its receiver, and says what became of it.
 
 use super::markup::Markup;
 use super::route::Route;
@@ -8,7 +9,7 @@ use crate::colour::{filled, stroked};
 use crate::flow::{Area, Point};
 use crate::path::Path;
 use crate::svg::{self, Style};
-use faultline_figure::live::Flight;
+use faultline_figure::live::{Arrival, Flight};
 use faultline_figure::load::Load;
 use faultline_figure::ownership::Colour;
 use faultline_sim::fault::Fault;
@@ -30,6 +31,8 @@ const LABEL_PX: (f64, f64) = (112.0, 190.0);
 /// How far along its route a delayed message waits, and one to a crashed node is marked as lost.
 const WAITS_AT: f64 = 0.5;
 const UNDELIVERABLE_AT: f64 = 0.7;
+/// Where a message that has arrived rests: the first of these shares of its route that has room for its label.
+const RESTS_AT: [f64; 9] = [1.0, 0.9, 0.8, 0.7, 0.6, 0.5, 0.4, 0.3, 0.2];
 /// More labels than this would keep displacing each other. The other messages are dots.
 const LABELS_MAX: usize = 12;
 /// Under load: the size of a response, how far it travels beside the requests, and how far a dropped request falls.
@@ -61,6 +64,21 @@ enum Motion {
     /// At this distance from its route.
     Along(Point),
     Falling,
+    /// It has arrived.
+    Resting,
+}
+
+/// The symbol at the end of a label.
+#[derive(Clone, Copy)]
+enum Sign {
+    /// In flight, in this direction.
+    Arrow(Point),
+    /// Delivered: an arrow that has reached a bar.
+    ArrowToBar(Point),
+    /// Rejected.
+    NoEntry,
+    /// Lost.
+    Cross,
 }
 
 /// A message's elements stay the same until the next event, so that no frame lays out its text.
@@ -73,7 +91,8 @@ struct Look {
 
 /// In the order in which they claim room for their labels. Updates the list of those that have one.
 pub(super) fn packets(source: &Source, labelled: &mut Vec<MessageIndex>, obstacles: &[Area]) -> Vec<Packet> {
-    if let Some(load) = source.load {
+    let has_arrived = source.moment.flights.iter().any(|flight| flight.arrival.is_some());
+    if let Some(load) = source.load.filter(|_| !has_arrived) {
         return source.moment.flights.iter().map(|flight| Packet::under_load(source, flight, load)).collect();
     }
 
@@ -108,7 +127,7 @@ fn travel_together(source: &Source, one: &Flight, other: &Flight) -> bool {
 
     let [journey, other_journey] = [one, other].map(|flight| {
         let name = source.run.trace.message(flight.message).name;
-        (name.from, name.to, flight.ends, flight.loss)
+        (name.from, name.to, flight.ends, flight.loss, flight.arrival)
     });
     journey == other_journey && one.label.short == other.label.short
 }
@@ -118,8 +137,13 @@ pub(super) fn draw(sprites: &mut Vec<Sprite>, packets: &[Packet], obstacles: &[A
     let mut obstacles = obstacles.to_vec();
     for packet in packets {
         let (point, look) = packet.progress(now_micros);
-        let label =
-            look.label.as_ref().and_then(|(svg, width)| Some((svg, place(point, *width, packet.field, &obstacles)?)));
+        let label = look.label.as_ref().and_then(|(svg, width)| {
+            let bounds = match packet.motion {
+                Motion::Resting => resting_place(&packet.route, *width, packet.field, &obstacles),
+                _ => place(point, *width, packet.field, &obstacles),
+            };
+            Some((svg, bounds?))
+        });
         obstacles.extend(label.map(|(_, bounds)| bounds));
 
         let (svg, bounds) = label.unwrap_or((&look.dot, Area::around(point, (DOT_PX, DOT_PX))));
@@ -148,6 +172,11 @@ fn place(point: Point, width: f64, field: Area, obstacles: &[Area]) -> Option<Ar
     None
 }
 
+/// The free room for a label that is nearest to the receiver.
+fn resting_place(route: &Route, width: f64, field: Area, obstacles: &[Area]) -> Option<Area> {
+    RESTS_AT.into_iter().find_map(|share| place(route.at(share), width, field, obstacles))
+}
+
 impl Packet {
     pub fn key(&self) -> Key {
         Key::Message(self.message)
@@ -160,22 +189,27 @@ impl Packet {
     fn of(source: &Source, flight: &Flight, words: Option<&str>) -> Packet {
         let message = source.run.trace.message(flight.message);
         let class = match message.payload.tone() {
-            _ if fault_of(source, flight).is_some() => "delayed",
+            _ if flight.arrival.is_none() && fault_of(source, flight).is_some() => "delayed",
             _ if flight.label.is_routine => "routine",
             Tone::Reply => "outlined",
             Tone::Request | Tone::Decision(_) => "asks",
         };
         let colour = if class == "routine" { None } else { source.colour_of(flight.message) };
         let direction = source.routes.between(message.name.from, message.name.to).direction();
+        let (sign, motion) = match flight.arrival {
+            None => (Sign::Arrow(direction), Motion::Along(Point::ORIGIN)),
+            Some(Arrival::Delivered) => (Sign::ArrowToBar(direction), Motion::Resting),
+            Some(Arrival::Rejected) => (Sign::NoEntry, Motion::Resting),
+        };
 
-        let look = Look::of(words, class, colour, Some(direction));
-        Packet::travelling(source, flight, look, words)
+        let look = Look::of(words, class, colour, sign);
+        Packet { motion, ..Packet::travelling(source, flight, look, words) }
     }
 
     fn under_load(source: &Source, flight: &Flight, load: &Load) -> Packet {
         let message = source.run.trace.message(flight.message);
         if load.is_drop(message) {
-            let look = Look::of(None, "dropped", None, None);
+            let look = Look::of(None, "dropped", None, Sign::Cross);
             return Packet { motion: Motion::Falling, ..Packet::travelling(source, flight, look, None) };
         }
 
@@ -199,7 +233,6 @@ impl Packet {
         let is_in_inbox = scene.nodes.get(name.to.index()).is_some_and(|node| node.status == Status::Paused);
         let is_receiver_down = scene.nodes.get(name.to.index()).is_some_and(|node| node.status == Status::Down);
         let (stops_at, lost_at) = match flight.loss {
-            _ if flight.is_kept => (WAITS_AT, None),
             Some(Loss::Dropped) => (WAITS_AT, Some(0.0)),
             Some(Loss::Partitioned) if wall.is_some() => (wall.unwrap_or(WAITS_AT), wall),
             _ if is_late && (wall.is_some() || !is_in_inbox) => (wall.unwrap_or(WAITS_AT), None),
@@ -208,7 +241,7 @@ impl Packet {
         };
 
         let [from, to] = [name.from, name.to].map(|node| run.topology.display_name(node));
-        let label = &flight.label.long;
+        let label = with_arrival(&flight.label.long, flight.arrival);
         Packet {
             message: flight.message,
             link: links::between(name.from, name.to),
@@ -221,7 +254,7 @@ impl Packet {
             arrives: if flight.loss.is_none() { flight.ends.map(micros) } else { None },
             motion: Motion::Along(Point::ORIGIN),
             look,
-            lost: lost_at.map(|share| (share, Look::of(words, "dropped", None, None))),
+            lost: lost_at.map(|share| (share, Look::of(words, "dropped", None, Sign::Cross))),
             description: say!("{from} → {to}: {label}", "{from:#} → {to:#}：{}", label.zh).in_language(language).into(),
         }
     }
@@ -236,6 +269,7 @@ impl Packet {
 
         let point = match self.motion {
             Motion::Along(offset) => self.route.at(share) + offset,
+            Motion::Resting => self.route.at(1.0),
             Motion::Falling => {
                 let fall =
                     self.route.direction() * (DOT_PX * (0.5 + share)) + Point { x: 0.0, y: FALL_PX * share * share };
@@ -256,6 +290,15 @@ fn fault_of<'a>(source: &Source<'a>, flight: &Flight) -> Option<&'a Fault> {
     source.run.scenario.faults.iter().rfind(|fault| fault.message() == Some(name))
 }
 
+fn with_arrival(label: &Text, arrival: Option<Arrival>) -> Text {
+    let Text { en, zh } = label;
+    match arrival {
+        None => label.clone(),
+        Some(Arrival::Delivered) => say!("{en} (delivered)", "{zh}（已送达）"),
+        Some(Arrival::Rejected) => say!("{en} (rejected)", "{zh}（被拒绝）"),
+    }
+}
+
 /// The longest that has room in the middle of its route.
 fn wording(source: &Source, flight: &Flight, count: usize, obstacles: &[Area]) -> String {
     let name = source.run.trace.message(flight.message).name;
@@ -265,6 +308,7 @@ fn wording(source: &Source, flight: &Flight, count: usize, obstacles: &[Area]) -
 
     let Text { en, zh } = &flight.label.short;
     let full = match fault_of(source, flight) {
+        _ if flight.arrival.is_some() => with_arrival(&flight.label.short, flight.arrival),
         Some(Fault::Delay { .. }) => say!("{en} (delayed)", "{zh}（延迟）"),
         Some(Fault::Duplicate { .. }) => say!("{en} (duplicated)", "{zh}（重复）"),
         _ if count > 1 => say!("{en} ×{count}", "{zh} ×{count}"),
@@ -287,23 +331,23 @@ impl Look {
         Look { label: label.map(|(svg, width)| (svg.into(), width)), dot: dot.into(), both }
     }
 
-    /// It has an arrowhead in its direction. Without one it is lost, and has a cross.
-    fn of(words: Option<&str>, class: &str, colour: Option<Colour>, direction: Option<Point>) -> Look {
-        let Some(words) = words else { return Look::new(None, &plate(class, colour, DOT_PX, 0.0, direction)) };
+    fn of(words: Option<&str>, class: &str, colour: Option<Colour>, sign: Sign) -> Look {
+        let Some(words) = words else { return Look::new(None, &plate(class, colour, DOT_PX, 0.0, sign)) };
         let width = label_px(words);
-        let side = if direction.is_some_and(|direction| direction.x < -0.1) { -1.0 } else { 1.0 };
-        let mut label = plate(&format!("{class} full"), colour, width, side * (width - HEIGHT_PX) / 2.0, direction);
+        let points_left = matches!(sign, Sign::Arrow(ahead) | Sign::ArrowToBar(ahead) if ahead.x < -0.1);
+        let side = if points_left { -1.0 } else { 1.0 };
+        let mut label = plate(&format!("{class} full"), colour, width, side * (width - HEIGHT_PX) / 2.0, sign);
 
         let text_colour = if class == "outlined" { colour } else { None };
         let ink = filled(&format!("label packet {class} full"), text_colour);
         let style = Style { class: &ink, ..Style::NAME_ABOVE };
         style.write(&mut label, (-side * 5.0, 4.2), words, width - DOT_PX - 10.0);
-        Look::new(Some((label, width)), &plate(&format!("{class} shrunk"), colour, DOT_PX, 0.0, direction))
+        Look::new(Some((label, width)), &plate(&format!("{class} shrunk"), colour, DOT_PX, 0.0, sign))
     }
 }
 
 /// A request is filled, and a response outlined.
-fn plate(class: &str, colour: Option<Colour>, width: f64, sign_x: f64, direction: Option<Point>) -> String {
+fn plate(class: &str, colour: Option<Colour>, width: f64, sign_x: f64, sign: Sign) -> String {
     let is_outlined = class.starts_with("outlined");
     let class = format!("packet {class}");
     let height = width.min(HEIGHT_PX);
@@ -312,20 +356,41 @@ fn plate(class: &str, colour: Option<Colour>, width: f64, sign_x: f64, direction
     let shape = if is_outlined { stroked(&class, colour) } else { filled(&class, colour) };
     svg::rect(&mut text, &shape, Area::around(Point::ORIGIN, (width, height)), height / 2.0);
     let ink = stroked(&class, if is_outlined { colour } else { None });
-    svg::path(&mut text, &ink, sign(Point { x: sign_x, y: 0.0 }, direction));
+    svg::path(&mut text, &ink, sign.path(Point { x: sign_x, y: 0.0 }));
     text
 }
 
-fn sign(centre: Point, direction: Option<Point>) -> Path {
-    let mut path = Path::default();
-    match direction {
-        Some(ahead) => {
-            let tip = centre + ahead * 4.0;
-            let [left, right] = [3.2, -3.2].map(|aside| centre + ahead * 0.6 + ahead.normal() * aside);
-            path.stroke((centre - ahead * 4.5).pair(), tip.pair());
-            path.stroke(left.pair(), tip.pair()).line(right.x, right.y);
+impl Sign {
+    fn path(self, centre: Point) -> Path {
+        let mut path = Path::default();
+        match self {
+            Sign::Arrow(ahead) => arrow(&mut path, centre, ahead),
+            Sign::ArrowToBar(ahead) => {
+                arrow(&mut path, centre - ahead * 0.8, ahead);
+                let [left, right] = [4.0, -4.0].map(|aside| centre + ahead * 4.6 + ahead.normal() * aside);
+                path.stroke(left.pair(), right.pair());
+            }
+            Sign::NoEntry => {
+                let Point { x, y } = centre;
+                path.to(x - 2.3, y - 5.5);
+                for (right, down) in OCTAGON {
+                    path.line(x + right, y + down);
+                }
+                path.stroke((x - 3.0, y), (x + 3.0, y));
+            }
+            Sign::Cross => links::cross(&mut path, centre, 3.5),
         }
-        None => links::cross(&mut path, centre, 3.5),
+        path
     }
-    path
+}
+
+/// The corners of a stop sign, clockwise and back to the first.
+const OCTAGON: [(f64, f64); 8] =
+    [(2.3, -5.5), (5.5, -2.3), (5.5, 2.3), (2.3, 5.5), (-2.3, 5.5), (-5.5, 2.3), (-5.5, -2.3), (-2.3, -5.5)];
+
+fn arrow(path: &mut Path, centre: Point, ahead: Point) {
+    let tip = centre + ahead * 4.0;
+    let [left, right] = [3.2, -3.2].map(|aside| centre + ahead * 0.6 + ahead.normal() * aside);
+    path.stroke((centre - ahead * 4.5).pair(), tip.pair());
+    path.stroke(left.pair(), tip.pair()).line(right.x, right.y);
 }
