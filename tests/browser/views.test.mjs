@@ -142,7 +142,7 @@ test("a comparison and its table name a fault that one side went without", async
     for (const place of ["#flow .pair", ".compare .left"]) {
       await page.locator(place, { hasText: /\(TCC\)[^]*Fault not injected: Drop “prepare”/ }).waitFor();
     }
-    await page.locator(".measures tr", { hasText: /Client response time\s*5 s, ongoing/ }).waitFor();
+    await page.locator(".measures tr", { hasText: /Client response time \(slowest order\)\s*5 s, ongoing/ }).waitFor();
   });
 });
 

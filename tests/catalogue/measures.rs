@@ -57,8 +57,8 @@ const fn iff(
 const RELATIONS: &[Relation] = &[
     iff(Transactions, &["every-order-is-answered"], &["answer-time"], Open),
     implies(Transactions, &["every-order-is-answered", "nobody-stays-in-doubt"], &["decided-per-second"], Diluted),
-    implies(Transactions, &["agreement", "goods-and-money-agree", "data-is-consistent"], &["divergence"], Open),
-    implies(Transactions, &["all-or-nothing-in-the-end"], &["divergence"], Open),
+    iff(Transactions, &["goods-and-money-agree"], &["divergence"], Open),
+    implies(Transactions, &["data-is-consistent"], &["divergence"], Positive),
     iff(Transactions, &["nobody-stays-in-doubt", "locks-are-released"], &["blocked"], Open),
     implies(Transactions, &["nobody-stays-in-doubt"], &["decision-time"], Open),
     implies(Transactions, &["always-in-somebodys-hands"], &["divergence"], Positive),
@@ -66,7 +66,7 @@ const RELATIONS: &[Relation] = &[
     iff(Transactions, &["nothing-stays-reserved"], &["set-aside"], Open),
     implies(Locks, &["every-client-is-served"], &["longest-wait", "locks-held", "only-believed"], Open),
     iff(Locks, &["freed-after-a-crash"], &["freed-after"], Open),
-    implies(Locks, &["one-holder"], &["two-leaders"], Positive),
+    iff(Locks, &["one-holder"], &["two-leaders"], Positive),
     iff(Consensus, &["answered"], &["longest-wait"], Open),
     implies(Consensus, &["a-value-is-chosen"], &["known-after"], Open),
     iff(Replication, &["copies-equal"], &["lag"], Open),
@@ -128,17 +128,17 @@ fn is_diluted(run: &ShownRun, rate: &Measure) -> bool {
 const STATISTICS: &[&str] = &["latency"];
 
 /// The contradictions that runs have, and how often each relation was put to the test.
-struct Audit {
-    contradictions: Vec<String>,
+pub(super) struct Audit {
+    pub contradictions: Vec<String>,
     failures_seen: Vec<u32>,
 }
 
 impl Audit {
-    fn new() -> Audit {
+    pub fn new() -> Audit {
         Audit { contradictions: Vec::new(), failures_seen: vec![0; RELATIONS.len()] }
     }
 
-    fn check(&mut self, run: &ShownRun) {
+    pub fn check(&mut self, run: &ShownRun) {
         let measures = run.measures();
         let mut wrong = Vec::new();
         for (relation, seen) in RELATIONS.iter().zip(&mut self.failures_seen) {
@@ -168,7 +168,7 @@ impl Audit {
 }
 
 /// The runs that *Side by side* offers.
-fn counterparts(run: &ShownRun) -> impl Iterator<Item = ShownRun> {
+pub(super) fn counterparts(run: &ShownRun) -> impl Iterator<Item = ShownRun> {
     let others = KNOWN.protocols().filter(|other| are_comparable(run.scenario.protocol, *other));
     others.map(|other| ShownRun::of(carry(run, other).scenario))
 }

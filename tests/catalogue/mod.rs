@@ -37,6 +37,7 @@ mod subject_state;
 mod subjects;
 mod suggestions;
 mod table_of_events;
+mod traced;
 mod windows;
 
 use faultline_catalogue::CATALOGUE;

@@ -1,9 +1,8 @@
 //! Leadership by election or by lock: the leader's band, and the time with no leader or with several.
 
-use faultline_check::measure::{Finished, Total};
+use faultline_check::measure::{Finished, Interval, Total};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::{SortedMap, sort_by_key};
-use faultline_sim::trace::{EventIndex, StretchKind, Trace};
 
 /// Leadership measures of a run.
 pub struct Leading {
@@ -15,12 +14,17 @@ pub struct Leading {
     pub several: Total,
 }
 
-/// The weight of a crash, which outweighs every reason to be leader.
-const DOWN: i32 = 1_000;
-
 impl Leading {
-    pub fn of(run: &Finished) -> Leading {
-        let mut changes = changes(run.trace).into_iter().peekable();
+    /// `terms` are the intervals in which a node acts as the leader. Those of one node may overlap.
+    pub fn of(run: &Finished, terms: impl IntoIterator<Item = (NodeId, Interval)>) -> Leading {
+        let mut changes = Vec::new();
+        for (node, Interval { from, to }) in terms {
+            changes.push((from, node, 1));
+            changes.extend(to.map(|to| (to, node, -1)));
+        }
+        sort_by_key(&mut changes, |(at, ..)| *at);
+
+        let mut changes = changes.into_iter().peekable();
         // A node is a leader while its weights add up to more than zero.
         let mut weights: SortedMap<NodeId, i32> = SortedMap::new();
         let mut gaps = Vec::new();
@@ -71,24 +75,4 @@ pub fn with_leader_band(card: Card, detail: &Text, tag: &str, is_stale: bool, le
 /// The end of a leader's lease, and the band that follows it.
 pub fn lease_expiry(lease: Lease, then: Band) -> Expiry {
     Expiry { at: lease.ends, label: Some(Text::new("lease expires", "租约到期")), then: Some(then) }
-}
-
-/// The times at which a node gains or loses a reason to be leader, in order.
-fn changes(trace: &Trace) -> Vec<(Instant, NodeId, i32)> {
-    let at = |event: EventIndex| trace.event(event).at;
-    let mut changes = Vec::new();
-    for stretch in &trace.stretches {
-        let weight = match &stretch.what {
-            StretchKind::Down => -DOWN,
-            StretchKind::Condition(condition) => match condition.kind {
-                ConditionKind::Leads | ConditionKind::Holds | ConditionKind::BelievesToHold => 1,
-                ConditionKind::WaitsForLock | ConditionKind::InDoubt => continue,
-            },
-            StretchKind::Paused => continue,
-        };
-        changes.push((at(stretch.from), stretch.node, weight));
-        changes.extend(stretch.to.map(|to| (at(to), stretch.node, -weight)));
-    }
-    sort_by_key(&mut changes, |(at, ..)| *at);
-    changes
 }

@@ -5,7 +5,7 @@ use super::requests::{TrackedRequest, requests};
 use crate::leading::Leading;
 use crate::partition;
 use faultline_check::linearizable::CounterCall;
-use faultline_check::measure::{Finished, Measure, Total, Unit, traffic};
+use faultline_check::measure::{Finished, Interval, Measure, Total, Unit, stretches_of, traffic};
 use faultline_protocol::prelude::*;
 use faultline_sim::fault::Fault;
 use faultline_sim::sorted::{SortedMap, SortedSet};
@@ -16,11 +16,18 @@ pub fn measures<M: ClientMessages>(run: &Finished, election: &str) -> Vec<Measur
     let Finished { trace, faults, .. } = *run;
     let requests = requests::<M>(trace, trace.steps.len());
     let longest = Total::longest(latencies(&requests, run));
-    let elections = trace.messages.iter().filter(|message| message.name.kind == election);
+    // A leader sends the same message to new members, which starts no election.
+    let is_from_leader = |message: &Message| {
+        let sent = trace.event_of(message.sent);
+        let mut terms = stretches_of(trace, ConditionKind::Leads).filter(|term| term.node == message.name.from);
+        terms.any(|term| term.from <= sent && term.to.is_none_or(|to| sent < to))
+    };
+    let elections = trace.messages.iter().filter(|message| message.name.kind == election && !is_from_leader(message));
     // The requests of one election share a sender and a send time.
     let election_of = |sent: &Message| (sent.name.from, trace.steps[sent.sent as usize].at);
     let elections: SortedSet<(NodeId, Instant)> = elections.map(election_of).collect();
-    let leading = Leading::of(run);
+    let terms = stretches_of(trace, ConditionKind::Leads).map(|term| (term.node, Interval::of(trace, term)));
+    let leading = Leading::of(run, terms);
     let measure = |id, en, zh, unit, total: Total| run.measure(id, Text::new(en, zh), unit, total);
     let mut measures = costs(&requests, run);
     measures.extend([

@@ -4,13 +4,13 @@ mod orders;
 #[cfg(test)]
 mod tests;
 
-use super::{Finished, Interval, Measure, Total, Unit, stretches_of, traffic};
+use super::{Finished, Measure, Total, Unit, stretches_of, traffic};
 use faultline_sim::payload::{Outcome, Subject};
 use faultline_sim::show::ConditionKind;
-use faultline_sim::sorted::{SortedMap, SortedSet, sort_by_key};
+use faultline_sim::sorted::{SortedMap, SortedSet};
 use faultline_sim::time::Instant;
 use faultline_sim::topology::Position;
-use faultline_sim::trace::{EventIndex, NodeId, StretchKind, Trace};
+use faultline_sim::trace::{NodeId, Stretch, StretchKind};
 use faultline_text::Text;
 use orders::Order;
 
@@ -20,22 +20,25 @@ pub struct Scheme {
     /// The kind of message that gives the client an order's result.
     pub result: &'static str,
     pub commit: Commit,
-    /// The IDs of the properties that are unmet while the services' data is inconsistent.
-    pub consistency: &'static [&'static str],
+    /// The ID of the property that is unmet while stock and payments do not match.
+    pub balance: Option<&'static str>,
 }
 
 #[derive(Clone, Copy)]
 pub enum Commit {
     /// Each node decides once, and all must decide alike.
     Atomic,
-    /// The first `services` services commit one by one, and may be compensated.
-    Eventual { services: u8 },
+    /// The first `services` services commit one by one, and may be compensated. One of the properties `settled` is unmet
+    /// meanwhile.
+    Eventual { services: u8, settled: &'static [&'static str] },
 }
 
 pub fn measures(run: &Finished, scheme: &Scheme) -> Vec<Measure> {
     let orders = Orders::of(run, scheme);
     let measure = |id, en, zh, unit, total| run.measure(id, Text::new(en, zh), unit, total);
     let time = |id, en, zh, total| measure(id, en, zh, Unit::Micros, total);
+
+    let mismatch = run.covered(scheme.balance.map(|id| run.unmet(id)).unwrap_or_default());
 
     let mut all = traffic(run);
     all.extend([
@@ -46,12 +49,17 @@ pub fn measures(run: &Finished, scheme: &Scheme) -> Vec<Measure> {
             Unit::Halves,
             orders.longest_chain(),
         ),
-        time("answer-time", "Client response time", "客户端响应时间", orders.response_time()),
+        time(
+            "answer-time",
+            "Client response time (slowest order)",
+            "客户端响应时间（最慢的订单）",
+            orders.response_time(),
+        ),
         time("locks-held", "Total lock hold time", "总持锁时间", Total::sum(run.durations(ConditionKind::Holds))),
         time(
             "decision-time",
-            "Time from first request to last durable decision",
-            "从首个请求到最后一个事务结果落盘的耗时",
+            "Time from request to last durable decision (slowest order)",
+            "从请求到事务结果全部落盘的耗时（最慢的订单）",
             orders.time_to_decision(),
         ),
         measure(
@@ -67,33 +75,30 @@ pub fn measures(run: &Finished, scheme: &Scheme) -> Vec<Measure> {
             "等待事务结果的总阻塞时间",
             Total::sum(run.durations(ConditionKind::InDoubt)),
         ),
-        time("divergence", "Inconsistency window", "不一致窗口", orders.inconsistency_window()),
+        time("divergence", "Inconsistency window of stock and payments", "库存与支付的不一致窗口", mismatch),
     ]);
     all
 }
 
 struct Orders<'a> {
     run: &'a Finished<'a>,
-    scheme: &'a Scheme,
     all: SortedMap<Subject, Order>,
-    doubts: SortedMap<Subject, Vec<Interval>>,
     /// The orders that still await a decision, at any node.
     undecided: SortedSet<Subject>,
 }
 
 impl<'a> Orders<'a> {
-    fn of(run: &'a Finished<'a>, scheme: &'a Scheme) -> Orders<'a> {
+    fn of(run: &'a Finished<'a>, scheme: &Scheme) -> Orders<'a> {
         let all = orders::read(run, scheme.result);
-        let doubts = doubts(run.trace);
+        let in_doubt = left_in_doubt(run);
         let mut undecided = partly_applied(run, scheme, &all);
         for (subject, order) in &all {
-            let is_in_doubt = doubts.get(subject).is_some_and(|own| own.iter().any(|doubt| doubt.to.is_none()));
             // An abort need not be durable, so a result also shows that there was a decision.
-            if is_in_doubt || (order.decisions.is_empty() && order.result.is_none()) {
+            if in_doubt.contains(subject) || (order.decisions.is_empty() && order.result.is_none()) {
                 undecided.insert(*subject);
             }
         }
-        Orders { run, scheme, all, doubts, undecided }
+        Orders { run, all, undecided }
     }
 
     /// It has no value if no order has a result.
@@ -128,24 +133,13 @@ impl<'a> Orders<'a> {
         let last = if is_unfinished { None } else { Some(decided.iter().copied().max().unwrap_or(first)) };
         self.run.per_second(10 * decided.len() as u64, first, last)
     }
-
-    /// The time in which the services' data was inconsistent or, under atomic commit, their decisions diverged.
-    fn inconsistency_window(&self) -> Total {
-        let mut intervals: Vec<Interval> = self.scheme.consistency.iter().flat_map(|id| self.run.unmet(id)).collect();
-        if matches!(self.scheme.commit, Commit::Atomic) {
-            for (subject, order) in &self.all {
-                intervals.extend(divergences(order, self.doubts.get(subject).map_or(&[], Vec::as_slice)));
-            }
-        }
-        self.run.covered(intervals)
-    }
 }
 
 /// The orders that an eventually consistent scheme has applied at only some services, or whose reservations are open.
 fn partly_applied(run: &Finished, scheme: &Scheme, orders: &SortedMap<Subject, Order>) -> SortedSet<Subject> {
     let mut partial = SortedSet::new();
-    let Commit::Eventual { services } = scheme.commit else { return partial };
-    if scheme.consistency.iter().all(|id| run.unmet_since(id).is_none()) {
+    let Commit::Eventual { services, settled } = scheme.commit else { return partial };
+    if settled.iter().all(|id| run.unmet_since(id).is_none()) {
         return partial;
     }
 
@@ -167,41 +161,18 @@ fn partly_applied(run: &Finished, scheme: &Scheme, orders: &SortedMap<Subject, O
     partial
 }
 
-/// The intervals in which one node had a durable decision, and another was in doubt or had a different one.
-fn divergences(order: &Order, doubts: &[Interval]) -> Vec<Interval> {
-    let mut instants: Vec<Instant> = order.decisions.iter().map(|decision| decision.at).collect();
-    instants.extend(doubts.iter().flat_map(|doubt| [Some(doubt.from), doubt.to]).flatten());
-    sort_by_key(&mut instants, |instant| *instant);
-    instants.dedup();
-
-    let mut intervals = Vec::new();
-    for (index, at) in instants.iter().copied().enumerate() {
-        let outcomes: SortedSet<Outcome> = order.outcomes_at(at).values().copied().collect();
-        let is_in_doubt = doubts.iter().any(|doubt| doubt.from <= at && doubt.to.is_none_or(|to| at < to));
-        if outcomes.len() > 1 || (!outcomes.is_empty() && is_in_doubt) {
-            intervals.push(Interval { from: at, to: instants.get(index + 1).copied() });
-        }
-    }
-    intervals
-}
-
-/// The intervals in which a node was prepared but undecided, by order. A crash does not end one: the prepare record is
+/// The orders that a node has prepared but not decided by the end. A crash does not end that: the prepare record is
 /// durable and is recovered on restart.
-fn doubts(trace: &Trace) -> SortedMap<Subject, Vec<Interval>> {
-    let down: SortedMap<(NodeId, EventIndex), Option<EventIndex>> = trace
-        .stretches
-        .iter()
-        .filter(|stretch| stretch.what == StretchKind::Down)
-        .map(|stretch| ((stretch.node, stretch.from), stretch.to))
-        .collect();
+fn left_in_doubt(run: &Finished) -> SortedSet<Subject> {
+    let is_down_for_good = |stretch: &&Stretch| stretch.what == StretchKind::Down && stretch.to.is_none();
+    let last_crashes: Vec<&Stretch> = run.trace.stretches.iter().filter(is_down_for_good).collect();
 
-    let mut doubts: SortedMap<Subject, Vec<Interval>> = SortedMap::new();
-    for stretch in stretches_of(trace, ConditionKind::InDoubt) {
-        if let StretchKind::Condition(condition) = &stretch.what {
-            let to = stretch.to.and_then(|end| down.get(&(stretch.node, end)).copied().unwrap_or(Some(end)));
-            let doubt = Interval { from: trace.event(stretch.from).at, to: to.map(|event| trace.event(event).at) };
-            doubts.entry(condition.subject).or_default().push(doubt);
+    let mut orders = SortedSet::new();
+    for doubt in stretches_of(run.trace, ConditionKind::InDoubt) {
+        let is_open = doubt.to.is_none_or(|to| last_crashes.iter().any(|it| (it.node, it.from) == (doubt.node, to)));
+        if is_open && let StretchKind::Condition(condition) = &doubt.what {
+            orders.insert(condition.subject);
         }
     }
-    doubts
+    orders
 }

@@ -11,7 +11,7 @@ use faultline_sim::show::Condition;
 use faultline_sim::show::{NodeStatus, StatusKind};
 use faultline_sim::time::Span;
 use faultline_sim::topology::{Topology, node};
-use faultline_sim::trace::{Ending, LocalIndex, StepKind, Stretch};
+use faultline_sim::trace::{Ending, LocalIndex, StepKind, Trace};
 use faultline_sim::trace::{Local, Message, MessageIndex, Step, StepIndex};
 use serde::Serialize;
 use std::any::Any;
@@ -109,7 +109,7 @@ impl TraceBuilder {
     }
 }
 
-const SCHEME: Scheme = Scheme { result: "result", commit: Commit::Atomic, consistency: &[] };
+const SCHEME: Scheme = Scheme { result: "result", commit: Commit::Atomic, balance: None };
 
 #[derive(Clone, Debug, Serialize)]
 struct Idle;
@@ -153,11 +153,8 @@ fn total(builder: &TraceBuilder, read: fn(&Orders) -> Total) -> Total {
     finished(builder, &[], |run| read(&Orders::of(run, &SCHEME)))
 }
 
-fn decision_total(builder: &TraceBuilder, faults: &[Fault]) -> (Total, Total) {
-    finished(builder, faults, |run| {
-        let orders = Orders::of(run, &SCHEME);
-        (orders.time_to_decision(), orders.inconsistency_window())
-    })
+fn decision_total(builder: &TraceBuilder, faults: &[Fault]) -> Total {
+    finished(builder, faults, |run| Orders::of(run, &SCHEME).time_to_decision())
 }
 
 fn ongoing(millis: u64) -> Total {
@@ -216,7 +213,7 @@ fn durations_are_summed_and_flag_open_intervals() {
 }
 
 #[test]
-fn divergence_lasts_until_the_last_node_decides() {
+fn an_order_is_decided_when_its_last_node_decides() {
     let mut builder = TraceBuilder::default();
     builder.passes(0, CLIENT, COORDINATOR, Tone::Request);
     builder.decides(10, COORDINATOR, Outcome::Commit);
@@ -225,9 +222,8 @@ fn divergence_lasts_until_the_last_node_decides() {
     builder.ticks(32, 40);
     builder.lasts(FIRST, ConditionKind::InDoubt, 5, Some(16));
     builder.lasts(SECOND, ConditionKind::InDoubt, 5, Some(31));
-    let (time, divergence) = decision_total(&builder, &[]);
+    let time = decision_total(&builder, &[]);
     assert_eq!(time, ended(31), "from the request at 0 to the last decision, durable at 31");
-    assert_eq!(divergence, ended(20), "from 11, when the first was durable, to 31");
 }
 
 #[test]
@@ -238,20 +234,18 @@ fn a_crashed_node_stays_in_doubt() {
     builder.ticks(12, 60);
     builder.lasts(FIRST, ConditionKind::InDoubt, 5, Some(20));
     builder.stretch(FIRST, StretchKind::Down, 20, None);
-    let (time, divergence) = decision_total(&builder, &[]);
-    assert_eq!(divergence, ongoing(89));
+    let time = decision_total(&builder, &[]);
     assert!(time.goes_on, "no time to a decision that one node never learns");
 }
 
 #[test]
-fn different_decisions_diverge_forever() {
+fn different_decisions_are_final_too() {
     let mut builder = TraceBuilder::default();
     builder.passes(0, CLIENT, COORDINATOR, Tone::Request);
     builder.decides(10, FIRST, Outcome::Commit);
     builder.decides(14, SECOND, Outcome::Abort);
     builder.ticks(16, 20);
-    let (time, divergence) = decision_total(&builder, &[]);
-    assert_eq!(divergence, ongoing(85));
+    let time = decision_total(&builder, &[]);
     assert_eq!(time, ended(15), "both decisions are final");
 }
 
@@ -265,7 +259,7 @@ fn a_crash_keeps_unsynced_decisions_and_a_power_loss_only_the_first() {
         builder.write(6, COORDINATOR, Tone::Reply);
         builder.write(6, COORDINATOR, Tone::Decision(Outcome::Commit));
         builder.step(8, COORDINATOR, StepKind::Inject(0));
-        decision_total(&builder, &[fault]).0
+        decision_total(&builder, &[fault])
     };
     assert_eq!(builder(Fault::Crash { node: COORDINATOR, injection_point }), ended(8));
     assert_eq!(builder(Fault::PowerLoss { node: COORDINATOR, injection_point, kept: 2 }), ended(8));
@@ -278,5 +272,5 @@ fn a_decision_that_was_never_synced_decides_nothing() {
     builder.passes(0, CLIENT, COORDINATOR, Tone::Request);
     builder.write(6, COORDINATOR, Tone::Decision(Outcome::Commit));
     builder.ticks(7, 20);
-    assert_eq!(decision_total(&builder, &[]).0, ongoing(100));
+    assert_eq!(decision_total(&builder, &[]), ongoing(100));
 }

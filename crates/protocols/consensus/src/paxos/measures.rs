@@ -48,7 +48,7 @@ pub fn measures(run: &Finished) -> Vec<Measure> {
             Unit::Micros,
             latency.unwrap_or_default(),
         ),
-        measure("elections", "Elections", "选举次数", Unit::Count, rounds()),
+        measure("elections", "Elections started", "发起选举的次数", Unit::Count, rounds()),
         // There is no leader, so there is no leaderless time.
         without_leader(Total::default(), run),
     ]);

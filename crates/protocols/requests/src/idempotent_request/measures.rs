@@ -33,10 +33,11 @@ pub(super) fn measures(run: &Finished) -> Vec<Measure> {
     ]
 }
 
-/// The time until every client has a terminal response. An awaited response is recognised by the timeout it cancels.
+/// The time from the first request until every client has a terminal response. An awaited response is recognised by the timeout it cancels.
 fn final_response(run: &Finished) -> Total {
     let trace = run.trace;
     let mut responses: SortedMap<NodeId, Option<Instant>> = SortedMap::new();
+    let mut first_request = None;
     for (index, step) in trace.steps.iter().enumerate() {
         let (StepKind::Send(message) | StepKind::Deliver(message)) = step.kind else { continue };
         let is_awaited = trace.steps.get(index + 1).is_some_and(|next| matches!(next.kind, StepKind::Cancel(_)));
@@ -47,7 +48,8 @@ fn final_response(run: &Finished) -> Total {
             }
             _ => continue,
         };
+        first_request.get_or_insert(step.at);
         responses.insert(step.node, response);
     }
-    Total::longest(responses.values().map(|response| run.duration(Instant::START, *response)))
+    Total::longest(responses.values().filter_map(|response| Some(run.duration(first_request?, *response))))
 }

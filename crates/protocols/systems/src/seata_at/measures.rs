@@ -11,13 +11,16 @@ use faultline_sim::fault::Fault;
 use faultline_sim::sorted::SortedMap;
 use faultline_sim::time::Instant;
 use faultline_sim::topology::Topology;
-use faultline_sim::trace::{LocalIndex, Message, StepKind, Trace};
+use faultline_sim::trace::{LocalIndex, Message, NodeId, StepKind, Trace};
 
-const SCHEME: Scheme = Scheme { result: "global_commit-reply", commit: Commit::Atomic, consistency: &[] };
+const SCHEME: Scheme = Scheme { result: "global_commit-reply", commit: Commit::Atomic, balance: None };
+/// The services whose rows must match, each with the yuan that one unit of a row is worth.
+const BALANCED: [(&str, i64); 2] = [("stock", 30), ("payments", 1)];
+const INITIAL_VALUE: i64 = 100;
 
 /// The measures of every transaction scheme, with the values that only this program's fields can tell.
 pub(crate) fn measures(run: &Finished) -> Vec<Measure> {
-    let History { transactions, locks, beginning } = History::read(run.trace, run.topology, run.faults);
+    let History { transactions, locks, beginning, mismatches, .. } = History::read(run.trace, run.topology, run.faults);
     // The TM never uses the XID of a duplicated or unanswered GlobalBegin.
     let orders = || transactions.values().filter(|transaction| transaction.calls > 0);
     let unbegun = beginning.map(|requested| run.duration(requested, None));
@@ -33,9 +36,6 @@ pub(crate) fn measures(run: &Finished) -> Vec<Measure> {
     let first = orders().map(|order| order.requested).chain(beginning).min();
     let rate = first.map(|first| run.per_second(10 * completions().count() as u64, first, last));
 
-    let mut inconsistent = run.unmet("data-is-consistent");
-    inconsistent.extend(orders().filter_map(|order| Some(Interval { from: order.decided?, to: order.completed })));
-
     let totals = [
         ("round-trips", Total { value: chain, goes_on: false }),
         ("answer-time", longest(|order| order.answered)),
@@ -43,7 +43,7 @@ pub(crate) fn measures(run: &Finished) -> Vec<Measure> {
         ("decision-time", longest(|order| order.completed)),
         ("decided-per-second", rate.unwrap_or_default()),
         ("blocked", Total::sum(locks.iter().map(|lock| run.duration(lock.granted, lock.released)))),
-        ("divergence", run.covered(inconsistent)),
+        ("divergence", run.covered(mismatches)),
     ];
     let replace = |generic: Measure| match totals.iter().find(|(id, _)| *id == generic.id) {
         Some(&(id, total)) => run.measure(id, generic.name, generic.unit, total),
@@ -56,7 +56,6 @@ struct Transaction {
     requested: Instant,
     /// The requests between GlobalBegin and the TM's result. No two run in parallel.
     calls: u64,
-    decided: Option<Instant>,
     completed: Option<Instant>,
     answered: Option<Instant>,
 }
@@ -75,27 +74,31 @@ struct History {
     locks: Vec<Lock>,
     /// Since when the TM has been waiting for the response to a GlobalBegin.
     beginning: Option<Instant>,
+    /// What the orders have added to each balanced service, in yuan, and when that did not add up to zero.
+    changes: [i64; 2],
+    mismatches: Vec<Interval>,
 }
 
 impl History {
     fn read(trace: &Trace, topology: &Topology, faults: &[Fault]) -> History {
         let mut history = History::default();
         let tc = topology.named("tc");
-        // The TC's records, each with the time at which its latest request was sent.
-        let mut unsynced: Vec<(LocalIndex, Instant)> = Vec::new();
+        // Each node's records, with the time at which the TC's latest request was sent.
+        let mut logs: SortedMap<NodeId, Vec<(LocalIndex, Instant)>> = SortedMap::new();
         let mut requested = Instant::START;
         for step in &trace.steps {
             let is_tc = Some(step.node) == tc;
+            let unsynced = logs.entry(step.node).or_default();
             let mut durable = 0;
             match step.kind {
                 StepKind::Send(index) => history.sent(topology, trace.message(index), step.at),
                 StepKind::Deliver(index) if is_tc => requested = trace.steps[trace.message(index).sent as usize].at,
                 StepKind::Deliver(index) => history.delivered(topology, trace.message(index), step.at),
-                StepKind::Write(record) if is_tc => unsynced.push((record, requested)),
-                StepKind::Durable(last) if is_tc => {
+                StepKind::Write(record) => unsynced.push((record, requested)),
+                StepKind::Durable(last) => {
                     durable = unsynced.iter().position(|(record, _)| *record == last).map_or(0, |index| index + 1);
                 }
-                StepKind::Inject(fault) if is_tc => match faults.get(usize::from(fault)) {
+                StepKind::Inject(fault) => match faults.get(usize::from(fault)) {
                     Some(Fault::Crash { .. }) => durable = unsynced.len(),
                     Some(Fault::PowerLoss { kept, .. }) => {
                         unsynced.truncate(*kept as usize);
@@ -107,8 +110,12 @@ impl History {
             }
             for (record, requested) in unsynced.drain(..durable) {
                 let keys = |field| durable_field(topology, step.node, &*trace.local(record).payload, field);
-                history.update_transactions(&keys("deadlines"), &keys("branches"), requested, step.at);
-                history.update_locks(keys("locks"), requested, step.at);
+                if is_tc {
+                    history.update_transactions(&keys("branches"), requested, step.at);
+                    history.update_locks(keys("locks"), requested, step.at);
+                } else if let Some(service) = BALANCED.iter().position(|(name, _)| *name == topology.name(step.node)) {
+                    history.update_balance(service, &keys("rows"), &keys("restocked"), step.at);
+                }
             }
         }
         history
@@ -144,18 +151,28 @@ impl History {
         }
     }
 
-    fn update_transactions(&mut self, undecided: &[String], incomplete: &[String], requested: Instant, at: Instant) {
+    fn update_transactions(&mut self, incomplete: &[String], requested: Instant, at: Instant) {
         for xid in incomplete {
-            let new = Transaction { requested, calls: 0, decided: None, completed: None, answered: None };
+            let new = Transaction { requested, calls: 0, completed: None, answered: None };
             self.transactions.entry(xid.clone()).or_insert(new);
         }
         for (xid, transaction) in self.transactions.iter_mut() {
-            if !undecided.contains(xid) {
-                transaction.decided.get_or_insert(at);
-            }
             if !incomplete.contains(xid) {
                 transaction.completed.get_or_insert(at);
             }
+        }
+    }
+
+    fn update_balance(&mut self, service: usize, rows: &[String], restocked: &[String], at: Instant) {
+        let sum = |values: &[String]| values.iter().filter_map(|value| value.parse::<i64>().ok()).sum::<i64>();
+        let change = sum(rows) - sum(restocked) - INITIAL_VALUE * rows.len() as i64;
+        self.changes[service] = change * BALANCED[service].1;
+
+        let is_balanced = self.changes.iter().sum::<i64>() == 0;
+        match self.mismatches.last_mut().filter(|last| last.to.is_none()) {
+            Some(open) if is_balanced => open.to = Some(at),
+            None if !is_balanced => self.mismatches.push(Interval { from: at, to: None }),
+            _ => {}
         }
     }
 
@@ -188,7 +205,7 @@ mod tests {
     }
 
     /// GlobalBegin and GlobalCommit take 2.5 ms each, and a branch 5 ms. The branches register at 3.5, 8.5 and 13.5 ms
-    /// and get their locks 1.5 ms later. The commit is durable at 19 ms.
+    /// and get their locks 1.5 ms later. The commit is durable at 19 ms. Payments commits one branch later than Stock.
     #[test]
     fn a_commit_holds_locks_until_the_tc_records_it() {
         let expected = [
@@ -200,16 +217,17 @@ mod tests {
             ("decision-time", 19_000),
             ("decided-per-second", 526),
             ("blocked", 14_000 + 9_000 + 4_000),
-            ("divergence", 0),
+            ("divergence", 5_000),
         ];
         assert_costs("", &expected);
     }
 
     /// The TM learns of the failure at 9.5 ms. The decision is durable at 11 ms, and the release of Stock's lock at 14.
+    /// Stock's own commit is durable at 6.5 ms, and its undoing at 12.5.
     #[test]
     fn a_rollback_holds_locks_until_the_branch_is_undone() {
         let expected =
-            [("answer-time", 15_000), ("locks-held", 10_500), ("decision-time", 14_000), ("divergence", 3_000)];
+            [("answer-time", 15_000), ("locks-held", 10_500), ("decision-time", 14_000), ("divergence", 6_000)];
         assert_costs("decline=on", &expected);
     }
 

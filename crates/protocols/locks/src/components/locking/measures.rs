@@ -14,14 +14,17 @@ pub fn measures<P: Probe>(run: &Finished) -> Vec<Measure> {
     let trace = run.trace;
     let ends = Ends::of::<P>(trace);
     let messages = trace.messages.len() as u64;
-    let grants = stretches_of(trace, ConditionKind::Holds).count() as u64;
+    let waits = waits(trace);
+    let holds = holds(trace);
+    let grants = waits.iter().filter(|wait| is_successful(trace, wait)).count() as u64;
     let polls = polls(trace);
     let per_grant = |count: u64| Total { value: (count * 10 + grants / 2).checked_div(grants), goes_on: false };
-    let leading = Leading::of(run);
+    let leading = Leading::of(run, tenures(trace, &waits));
     // An overlap within one instant still counts, as the least time that can be measured.
     let least_overlap = Total::of(run.unmet_since(property::ONE_HOLDER.id).is_some().into());
     let overlap = Total::longest([leading.several, least_overlap]);
-    let longest_wait = Total::longest(run.durations(ConditionKind::WaitsForLock));
+    let longest_wait =
+        Total::longest(waits.iter().map(|wait| Interval::of(trace, wait)).map(|it| run.duration(it.from, it.to)));
     let measure = |id, en, zh, unit, total: Total| run.measure(id, Text::new(en, zh), unit, total);
     vec![
         measure("messages", "Messages sent", "发送的消息数", Unit::Count, Total::of(messages)),
@@ -40,14 +43,14 @@ pub fn measures<P: Probe>(run: &Finished) -> Vec<Measure> {
             "Longest handoff of a free lock",
             "锁空闲后的最长交接耗时",
             Unit::Micros,
-            longest_handover(run, &ends),
+            longest_handover(run, &ends, &holds, &waits),
         ),
         measure(
             "freed-after",
             "Longest recovery time after a holder crash",
             "从持有者宕机到锁释放的最长时间",
             Unit::Micros,
-            freed_after(run, &ends),
+            freed_after(run, &ends, &holds),
         ),
         measure(
             "only-believed",
@@ -58,14 +61,14 @@ pub fn measures<P: Probe>(run: &Finished) -> Vec<Measure> {
         ),
         measure(
             "without-leader",
-            "Longest time without a live holder",
-            "无有效持有者的最长时间",
+            "Longest time with no client acting as the holder",
+            "没有客户端自认持锁的最长时间",
             Unit::Micros,
             // A lock that ends up free is an outage only if a client is waiting for it.
             if longest_wait.goes_on { leading.without } else { leading.between },
         ),
         measure("two-leaders", "Time with two lock holders", "两个客户端同时持锁的时长", Unit::Micros, overlap),
-        measure("locks-held", "Total lock hold time", "总持锁时长", Unit::Micros, held(run, &ends)),
+        measure("locks-held", "Total lock hold time", "总持锁时长", Unit::Micros, held(run, &ends, &holds)),
     ]
 }
 
@@ -79,14 +82,60 @@ fn start_time(trace: &Trace, stretch: &Stretch) -> Instant {
     trace.event(stretch.from).at
 }
 
-fn end_time(trace: &Trace, to: Option<EventIndex>) -> Instant {
-    to.map_or(trace.end(), |event| trace.event(event).at)
+/// Each wait from its first attempt until the client has the lock, or crashes. The trace has a stretch for each attempt.
+fn waits(trace: &Trace) -> Vec<Stretch> {
+    let mut waits: Vec<Stretch> = Vec::new();
+    for attempt in stretches_of(trace, ConditionKind::WaitsForLock) {
+        match waits.iter_mut().rfind(|wait| wait.node == attempt.node) {
+            Some(wait) if wait.to == Some(attempt.from) => wait.to = attempt.to,
+            _ => waits.push(attempt.clone()),
+        }
+    }
+    waits
+}
+
+fn is_successful(trace: &Trace, wait: &Stretch) -> bool {
+    wait.to.is_some() && wait.to != first_crash(trace, wait.node, wait.from)
+}
+
+/// The service's grants. One that the service recovers after its own crash has not ended in between.
+fn holds(trace: &Trace) -> Vec<Stretch> {
+    let mut holds: Vec<Stretch> = Vec::new();
+    for hold in stretches_of(trace, ConditionKind::Holds) {
+        match holds.last_mut() {
+            Some(last) if (last.node, &last.what) == (hold.node, &hold.what) => last.to = hold.to,
+            _ => holds.push(hold.clone()),
+        }
+    }
+    holds
+}
+
+/// The event at which a client learns of a grant. `None` if it never does, as when the response is lost.
+fn notification(trace: &Trace, hold: &Stretch, waits: &[Stretch]) -> Option<EventIndex> {
+    let wait = waits.iter().rfind(|wait| wait.node == hold.node && wait.from <= hold.from)?;
+    let end = wait.to.filter(|end| hold.to.is_none_or(|to| *end < to))?;
+    is_successful(trace, wait).then_some(end)
+}
+
+/// The intervals in which a client acts as the holder: it knows of its grant and has not crashed since, or it is mistaken.
+fn tenures(trace: &Trace, waits: &[Stretch]) -> Vec<(NodeId, Interval)> {
+    let beliefs = stretches_of(trace, ConditionKind::BelievesToHold);
+    let mut tenures: Vec<_> = beliefs.map(|belief| (belief.node, Interval::of(trace, belief))).collect();
+    for hold in stretches_of(trace, ConditionKind::Holds) {
+        let Some(notified) = notification(trace, hold, waits) else { continue };
+        let crash = first_crash(trace, hold.node, notified);
+        let to = crash.into_iter().chain(hold.to).min();
+        let from = notified.max(hold.from);
+        if to.is_none_or(|to| from < to) {
+            tenures.push((hold.node, Interval::of(trace, &Stretch { from, to, ..hold.clone() })));
+        }
+    }
+    tenures
 }
 
 /// The total time for which the lock was granted.
-fn held(run: &Finished, leases: &Ends) -> Total {
-    let holds = stretches_of(run.trace, ConditionKind::Holds);
-    Total::sum(holds.map(|hold| run.duration(start_time(run.trace, hold), leases.over(run, hold))))
+fn held(run: &Finished, leases: &Ends, holds: &[Stretch]) -> Total {
+    Total::sum(holds.iter().map(|hold| run.duration(start_time(run.trace, hold), leases.over(run, hold))))
 }
 
 /// The total time for which clients wrongly believed they held the lock, counted from the lease's expiry.
@@ -114,14 +163,14 @@ fn false_belief_time(run: &Finished, leases: &Ends) -> Total {
 /// The longest time from a release, or a later waiter's arrival, until the next holder learns of its grant. Some
 /// services grant the lock long before they notify the client. Time spent waiting for an orphaned lock to expire is
 /// not a handoff.
-fn longest_handover(run: &Finished, leases: &Ends) -> Total {
+fn longest_handover(run: &Finished, leases: &Ends, holds: &[Stretch], waits: &[Stretch]) -> Total {
     let trace = run.trace;
-    let holds: Vec<&Stretch> = stretches_of(trace, ConditionKind::Holds).collect();
-    let waits: Vec<&Stretch> = stretches_of(trace, ConditionKind::WaitsForLock).collect();
     let mut handovers = Vec::new();
     for (index, hold) in holds.iter().enumerate() {
         let Some(released) = leases.over(run, hold) else { continue };
-        let notified = holds.get(index + 1).map(|next| notified_at(trace, next, &waits));
+        let notified = holds.get(index + 1).map(|next| {
+            trace.event(notification(trace, next, waits).map_or(next.from, |event| event.max(next.from))).at
+        });
         let is_waiting = |wait: &Interval| match notified {
             Some(notified) => wait.from < notified && wait.to.is_none_or(|to| to > released),
             None => wait.to.is_none(),
@@ -132,26 +181,23 @@ fn longest_handover(run: &Finished, leases: &Ends) -> Total {
     Total::longest(handovers)
 }
 
-/// The time at which a holder learns of its grant.
-fn notified_at(trace: &Trace, hold: &Stretch, waits: &[&Stretch]) -> Instant {
-    let granted = start_time(trace, hold);
-    let waited = waits.iter().filter(|wait| wait.node == hold.node && start_time(trace, wait) <= granted);
-    waited.map(|wait| end_time(trace, wait.to)).fold(granted, Instant::max)
-}
-
 /// The longest time from a holder's crash to the end of its hold.
-fn freed_after(run: &Finished, leases: &Ends) -> Total {
+fn freed_after(run: &Finished, leases: &Ends, holds: &[Stretch]) -> Total {
     let trace = run.trace;
     let recovery = |hold: &Stretch| {
         let down = crash_time(trace, hold.node, hold)?;
         Some(run.duration(down, leases.over(run, hold)))
     };
-    Total::longest(stretches_of(trace, ConditionKind::Holds).filter_map(recovery))
+    Total::longest(holds.iter().filter_map(recovery))
 }
 
 /// The node's first crash within an interval.
 fn crash_time(trace: &Trace, node: NodeId, within: &Stretch) -> Option<Instant> {
-    let inside = |event: EventIndex| event >= within.from && within.to.is_none_or(|to| event < to);
-    let down = |stretch: &&Stretch| stretch.node == node && stretch.what == StretchKind::Down && inside(stretch.from);
-    trace.stretches.iter().find(down).map(|stretch| start_time(trace, stretch))
+    let crash = first_crash(trace, node, within.from).filter(|crash| within.to.is_none_or(|to| *crash < to))?;
+    Some(trace.event(crash).at)
+}
+
+fn first_crash(trace: &Trace, node: NodeId, since: EventIndex) -> Option<EventIndex> {
+    let is_crash = |it: &&Stretch| it.node == node && it.what == StretchKind::Down && it.from >= since;
+    trace.stretches.iter().find(is_crash).map(|outage| outage.from)
 }
