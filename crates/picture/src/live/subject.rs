@@ -32,7 +32,7 @@ pub(super) enum Subject {
     None,
     Strip(Kind, Area),
     Chart(Area),
-    Crowd(Area, Option<Line>),
+    Crowd(Area, Option<Box<Line>>),
     Ring(Box<Ring>),
     Queue(Box<QueueStage>),
 }
@@ -113,7 +113,7 @@ impl Subject {
             (Subject::Queue(stage), _) => stage.draw(source),
             (Subject::Crowd(area, latest), Some(queue)) => {
                 let mut canvas = Canvas::new(run, language);
-                canvas.headline(*area, &latest.insert(Line::of_lock(run, queue, Kind::Lock, scene)).headline);
+                canvas.headline(*area, &latest.insert(Box::new(Line::of_lock(run, queue, Kind::Lock, scene))).headline);
                 let description = Some(canvas.description.join(" ").into());
                 vec![Sprite { description, ..Sprite::new(Key::Subject, Point::ORIGIN, &canvas.svg) }]
             }
@@ -133,7 +133,7 @@ impl Subject {
         let line = match self {
             Subject::Ring(ring) => return &ring.results,
             Subject::Queue(stage) => stage.line(),
-            Subject::Crowd(_, line) => line.as_ref(),
+            Subject::Crowd(_, line) => line.as_deref(),
             _ => None,
         };
         line.map_or(&[], |line| std::slice::from_ref(&line.result))

@@ -491,7 +491,9 @@ fn marked<'s>(script: &'s Script, entries: &'s [Entry]) -> Vec<Marked<'s>> {
     let count = all.partition_point(|it| it.is_in_setup);
     let (setup, others) = all.split_at_mut(count);
     let has_label = others.first().is_some_and(Marked::has_own_label);
-    setup.iter_mut().for_each(|it| it.precedes_label = has_label);
+    for statement in setup.iter_mut() {
+        statement.precedes_label = has_label;
+    }
     all
 }
 
