@@ -117,14 +117,16 @@ fn notification(trace: &Trace, hold: &Stretch, waits: &[Stretch]) -> Option<Even
     is_successful(trace, wait).then_some(end)
 }
 
-/// The intervals in which a client acts as the holder: it knows of its grant and has not crashed since, or it is mistaken.
+/// The intervals in which a client acts as the holder: from learning of its grant until that ends, it crashes or it asks
+/// again, and while it is mistaken.
 fn tenures(trace: &Trace, waits: &[Stretch]) -> Vec<(NodeId, Interval)> {
     let beliefs = stretches_of(trace, ConditionKind::BelievesToHold);
     let mut tenures: Vec<_> = beliefs.map(|belief| (belief.node, Interval::of(trace, belief))).collect();
     for hold in stretches_of(trace, ConditionKind::Holds) {
         let Some(notified) = notification(trace, hold, waits) else { continue };
         let crash = first_crash(trace, hold.node, notified);
-        let to = crash.into_iter().chain(hold.to).min();
+        let next_wait = waits.iter().find(|wait| wait.node == hold.node && wait.from > notified).map(|wait| wait.from);
+        let to = [hold.to, crash, next_wait].into_iter().flatten().min();
         let from = notified.max(hold.from);
         if to.is_none_or(|to| from < to) {
             tenures.push((hold.node, Interval::of(trace, &Stretch { from, to, ..hold.clone() })));
