@@ -214,7 +214,9 @@ fn a_dead_coordinator_leaves_waits_and_windows_open_in_every_scheme() {
 
 #[test]
 fn an_eventually_consistent_scheme_has_a_window_that_closes() {
-    for id in ["tcc", "saga", "outbox"] {
+    // A reservation is no mismatch, and with a fixed latency both Confirms are durable at the same instant.
+    assert_eq!(measure(&run("1/tcc?until=3s"), "divergence"), (Some(0), Extent::Over));
+    for id in ["saga", "outbox"] {
         let (window, extent) = measure(&run(&format!("1/{id}?until=3s")), "divergence");
         assert!(window > Some(0) && extent == Extent::Over, "{id}: {window:?}");
     }

@@ -352,9 +352,6 @@ mod release {
                         let description = sprite.description.unwrap();
                         let says_so = description.ends_with("(delivered)") || description.ends_with("(rejected)");
                         assert_eq!(says_so, has_arrived, "{sandbox}, try {index}: {description}");
-
-                        // Only a label can say what it is.
-                        assert!(!has_arrived || size != SIZES[2] || !sprite.is_shrunk, "{sandbox}: {description}");
                         delivered += usize::from(has_arrived);
                     }
                 }

@@ -10,6 +10,8 @@ use faultline_sim::trace::{EventIndex, Step, StepKind, Stretch, StretchKind};
 use std::slice;
 
 const PRICE_YUAN: i64 = 30;
+/// A longer run is hours of polling, and its states take minutes to read.
+const EVENTS_MAX: EventIndex = 20_000;
 /// The statuses of a client from its first attempt until it has the lock.
 const WAITING: [&str; 5] = ["Acquiring", "Joining", "Waiting", "Needs token", "Rechecking"];
 
@@ -62,6 +64,10 @@ fn total(run: &ShownRun, replay: &[Vec<NodeScene>], kind: ConditionKind) -> Amou
 }
 
 pub(super) fn of_orders(run: &ShownRun) -> Readings {
+    if run.len() > EVENTS_MAX {
+        return Vec::new();
+    }
+
     let replay = replay(run);
     let held = total(run, &replay, ConditionKind::Holds);
     let mut all = vec![

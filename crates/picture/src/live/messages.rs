@@ -113,11 +113,29 @@ pub(super) fn packets(source: &Source, labelled: &mut Vec<MessageIndex>, obstacl
 
     sort_by_key(&mut groups, |(flight, _)| (!labelled.contains(&flight.message), rank(flight)));
     let mut packets = Vec::new();
+    let is_crowded = has_arrived && !have_room_to_rest(source, groups.iter().map(|(flight, _)| *flight), obstacles);
     for (flight, count) in groups {
-        let words = labelled.contains(&flight.message).then(|| wording(source, flight, count, obstacles));
+        let words = labelled.contains(&flight.message).then(|| match flight.arrival {
+            None => wording(source, flight, count, obstacles),
+            Some(_) if is_crowded => flight.label.short.in_language(source.language).to_owned(),
+            arrival => with_arrival(&flight.label.short, arrival).in_language(source.language).to_owned(),
+        });
         packets.push(Packet::of(source, flight, words.as_deref()));
     }
     packets
+}
+
+/// Whether all their labels have room to say what became of them. Otherwise only their signs do.
+fn have_room_to_rest<'f>(source: &Source, flights: impl Iterator<Item = &'f Flight>, obstacles: &[Area]) -> bool {
+    let mut obstacles = obstacles.to_vec();
+    for flight in flights {
+        let name = source.run.trace.message(flight.message).name;
+        let route = source.routes.between(name.from, name.to);
+        let width = label_px(with_arrival(&flight.label.short, flight.arrival).in_language(source.language));
+        let Some(bounds) = resting_place(&route, width, source.field, &obstacles) else { return false };
+        obstacles.push(bounds);
+    }
+    true
 }
 
 fn travel_together(source: &Source, one: &Flight, other: &Flight) -> bool {
@@ -308,7 +326,6 @@ fn wording(source: &Source, flight: &Flight, count: usize, obstacles: &[Area]) -
 
     let Text { en, zh } = &flight.label.short;
     let full = match fault_of(source, flight) {
-        _ if flight.arrival.is_some() => with_arrival(&flight.label.short, flight.arrival),
         Some(Fault::Delay { .. }) => say!("{en} (delayed)", "{zh}（延迟）"),
         Some(Fault::Duplicate { .. }) => say!("{en} (duplicated)", "{zh}（重复）"),
         _ if count > 1 => say!("{en} ×{count}", "{zh} ×{count}"),
