@@ -196,8 +196,16 @@ mod release {
     use std::collections::BTreeSet;
 
     /// These depend on what messages contain, which only their own protocol can read. Its tests have expected values.
-    const UNREAD: &[&str] =
-        &["cookie-bytes", "sessions-in-memory", "stale-for", "stale-answers", "share-moved", "wasted", "unsold"];
+    const UNREAD: &[&str] = &[
+        "cookie-bytes",
+        "sessions-in-memory",
+        "stale-for",
+        "stale-answers",
+        "write-time",
+        "share-moved",
+        "wasted",
+        "unsold",
+    ];
 
     /// Every scenario of a family under every protocol that it can be compared with, and every cell of its comparisons.
     fn audit(family: Family) {

@@ -100,6 +100,9 @@ pub(super) fn of_orders(run: &ShownRun) -> Readings {
         }
     }
 
+    // A forged message can decide an order that no client has placed.
+    decisions.retain(|subject, _| orders.iter().any(|order| order.subject == *subject));
+
     let mut all = vec![("answer-time", longest(&waits(run, &orders)))];
     for order in &orders {
         let Some(decided) = decisions.get(&order.subject) else { continue };

@@ -3,6 +3,7 @@
 use super::{Amount, Reading, Readings, count, exactly, lasting, longest, ratio, steps, sum};
 use faultline_figure::ShownRun;
 use faultline_scenario::run::NodeScene;
+use faultline_sim::fault::Fault;
 use faultline_sim::show::{ConditionKind, Database, Panel};
 use faultline_sim::time::Instant;
 use faultline_sim::topology::Position;
@@ -70,10 +71,12 @@ pub(super) fn of_orders(run: &ShownRun) -> Readings {
 
     let replay = replay(run);
     let held = total(run, &replay, ConditionKind::Holds);
-    let mut all = vec![
-        ("blocked", Reading::Is(total(run, &replay, ConditionKind::InDoubt))),
-        ("divergence", Reading::Is(sum(&lengths(run, &periods(mismatches(run)))))),
-    ];
+    let mut all = vec![("blocked", Reading::Is(total(run, &replay, ConditionKind::InDoubt)))];
+
+    // Money that is spent outside any order leaves the rows, but is no mismatch.
+    if !run.scenario.faults.iter().any(|fault| matches!(fault, Fault::CustomFault { key: "spend", .. })) {
+        all.push(("divergence", Reading::Is(sum(&lengths(run, &periods(mismatches(run)))))));
+    }
     if run.scenario.protocol.id() == "tcc" {
         all.extend([("locks-held", exactly(0)), ("set-aside", Reading::AtLeast(held.value))]);
     } else {
