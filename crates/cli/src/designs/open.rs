@@ -22,7 +22,7 @@ use serde_json::Value;
 pub(super) enum Opened {
     Scenario(Box<Compiled>),
     Sql {
-        design: sql::Design,
+        design: Box<sql::Design>,
         /// The names of all its properties.
         properties: Vec<String>,
     },
@@ -110,7 +110,7 @@ impl Opened {
         // The overview does not validate the options `order` and `property`.
         design.replay()?;
         let properties = design.overview()?.findings.into_iter().map(|finding| finding.property).collect();
-        Ok(Opened::Sql { design, properties })
+        Ok(Opened::Sql { design: Box::new(design), properties })
     }
 
     pub fn link(&self) -> String {
