@@ -105,8 +105,11 @@ fn a_counterexample_is_a_link_that_replays_and_exports() {
     assert!(url.ends_with(cli(&["link", &url]).1.trim()));
     assert!(cli(&["explore", &url]).1.contains("Not checked: the property “serializable”"));
 
-    for (format, part) in [("svg", "间隙"), ("sql", "no = 17 FOR UPDATE"), ("json", r#""mode":"X,GAP""#)] {
-        let (code, output) = cli(&["export", &url, "--as", format]);
+    // Only with the code has JSON the locks that the picture does not draw.
+    for (format, part) in
+        [(&["svg"][..], "间隙"), (&["sql"], "no = 17 FOR UPDATE"), (&["json", "--include-code"], r#""mode":"X,GAP""#)]
+    {
+        let (code, output) = cli(&[&["export", &url, "--as"], format].concat());
         assert!(code == FINE && output.contains(part), "{output}");
     }
 }
