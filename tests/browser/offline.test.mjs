@@ -129,11 +129,11 @@ async function renewed(folder) {
   const [, hash] = names.map((name) => /^page-([0-9a-f]+)\.js$/.exec(name)).find(Boolean);
   const other = [...hash].reverse().join("");
   const version = await readFile(join(folder, "version.txt"), "utf8");
-  const anew = (text) => text.replaceAll(hash, other).replaceAll(version, other);
+  const redeployed = (text) => text.replaceAll(hash, other).replaceAll(version, other);
   for (const page of (await filesIn(folder)).filter((file) => /(index\.html|version\.txt)$/.test(file))) {
-    await writeFile(join(folder, page), anew(await readFile(join(folder, page), "utf8")));
+    await writeFile(join(folder, page), redeployed(await readFile(join(folder, page), "utf8")));
   }
-  for (const name of names.filter((name) => name.includes(hash))) await rename(join(folder, name), join(folder, anew(name)));
+  for (const name of names.filter((name) => name.includes(hash))) await rename(join(folder, name), join(folder, redeployed(name)));
   return other;
 }
 

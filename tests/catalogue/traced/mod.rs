@@ -162,7 +162,7 @@ fn a_grant_that_its_client_does_not_know_of_makes_no_holder() {
     let restarted = checked("1/redis-lock?think=0ms&retry=5s&crash=c1@500ms&restart=c1@1s&until=40s", "redis-lock");
     assert!(seconds(&restarted, "without-leader") >= 29);
 
-    // Client 1 is paused for good as the holder, and a partition stops the response that would make Client 2 the next one.
+    // Client 1 is paused forever as the holder, and a partition stops the response that would make Client 2 the next one.
     let link = "1/redis-lock?think=0ms&retry=5s&pause=c1@500ms+1h&partition=c2/m@31.941s&until=50s";
     let unheard = checked(link, "redis-lock");
     assert_eq!(["two-leaders", "grants"].map(|id| faultline_testkit::measured(&unheard, id)), [0, 1]);
