@@ -2,9 +2,10 @@
 
 use super::*;
 use crate::drafts::tests::Profile;
-use crate::{Browser, ScenarioEdit, Theme, figure};
+use crate::{Browser, ScenarioEdit, Theme, figure, live};
 use faultline_figure::edits::FigureEdit;
 use faultline_protocol::annotation::Annotation;
+use faultline_scenario::link::Picture;
 use faultline_scenario::notation::Notation;
 use faultline_scenario::program::stored::with_source;
 use faultline_sim::random::draw;
@@ -89,8 +90,12 @@ impl Page {
     }
 
     fn crash_shop(&mut self, at_ms: u64) {
+        self.inject(&format!("crash=shop@{at_ms}ms"));
+    }
+
+    fn inject(&mut self, fault: &str) {
         let run = &self.state.player.run;
-        let fault = Notation::new(run.scenario.protocol, &run.topology).fault(&format!("crash=shop@{at_ms}ms"));
+        let fault = Notation::new(run.scenario.protocol, &run.topology).fault(fault);
         self.dispatch(vec![Action::Change(ScenarioEdit::Faults(vec![fault.unwrap()]))]);
     }
 
@@ -143,6 +148,34 @@ fn a_diagram_is_one_draft_which_keeps_its_figure_through_answers_pastes_and_relo
     assert_eq!((page.playground.text(), page.has_run()), (&*diagram(1), false));
     page.change(Playground::convert);
     assert_eq!((page.work(), page.contents().len()), (work, 1));
+}
+
+#[test]
+fn the_tries_of_a_counterexample_stay_in_the_one_draft() {
+    const DIAGRAM: &str = "sequenceDiagram\n  Shop->>Bank: charge\n  Bank-->>Shop: paid\n";
+    let mut page = Page::with(DIAGRAM);
+    page.answer(TWICE);
+    page.inject("drop=bank:charge-reply:shop");
+    page.dispatch(vec![figure::making_lesson(&page.state).unwrap(), Action::Picture(Picture::Live)]);
+    page.entitle("Ours");
+    let work = page.work();
+    let assert_whole = |page: &Page| {
+        assert_eq!((page.work(), page.state.tries().len(), page.contents().len()), (work.clone(), 2, 1));
+        assert!(page.playground.draft(&page.drafts).is_some());
+    };
+
+    page.dispatch(vec![Action::Live(live::Command::StartTry(1))]);
+    page.reload();
+    assert_whole(&page);
+
+    for answers in [LOST, TWICE] {
+        page.answer(answers);
+    }
+    assert_whole(&page);
+
+    page.change(|playground, drafts| playground.open_example(drafts, &TEMPLATE));
+    page.paste(DIAGRAM);
+    assert_whole(&page);
 }
 
 #[test]
