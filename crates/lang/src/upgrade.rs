@@ -29,7 +29,7 @@ const RENAMED: [(&str, &str, &str); 11] = [
 
 /// The source in today's language, if it was written for this version and has such calls.
 pub fn upgraded(source: &str, version: u16) -> Option<String> {
-    if version >= REDIS_PY {
+    if version >= REDIS_PY || !source.contains("Redis") {
         return None;
     }
 

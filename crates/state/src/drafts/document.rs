@@ -97,6 +97,13 @@ impl Document {
         *self = Document::of(content);
     }
 
+    /// Keeps the text as if all of it were deleted, before another takes its place.
+    pub(crate) fn keep(&self, drafts: &mut Drafts<impl Storage>) {
+        if self.origin != Origin::Example && !self.content.text.trim().is_empty() {
+            drafts.keep(&self.content, false);
+        }
+    }
+
     /// Takes an edited text, and stores it.
     pub fn edit(&mut self, drafts: &mut Drafts<impl Storage>, text: String, input: Input) {
         if text == self.content.text {

@@ -247,7 +247,7 @@ impl Playground {
 
         // The old design stays whole, in its draft and behind Undo.
         if drafts.converted_from(self.text()).is_none() {
-            self.program.document.clone().edit(drafts, String::new(), input);
+            self.program.document.keep(drafts);
         }
         if is_undo { self.undo(drafts) } else { self.take(drafts, &text, input) }
     }
@@ -311,7 +311,7 @@ impl Playground {
             },
         };
 
-        self.program.document.clone().rewrite(drafts, content.clone());
+        drafts.save(&content, Some(self.program.document.content()));
         self.open(drafts, content);
     }
 
