@@ -20,12 +20,16 @@ async function activeWorker() {
 }
 
 /**
+ * False where the browser or an extension blocks service workers.
  * @param {object} message
  * @returns {Promise<boolean>}
  */
 async function ask(message) {
+  const worker = await activeWorker().catch(() => undefined);
+  if (!worker) return false;
+
   const { port1, port2 } = new MessageChannel();
-  (await activeWorker()).postMessage({ version, ...message }, [port2]);
+  worker.postMessage({ version, ...message }, [port2]);
   return new Promise((resolve) => (port1.onmessage = ({ data }) => resolve(data)));
 }
 
