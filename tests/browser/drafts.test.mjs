@@ -215,6 +215,14 @@ test("a diagram is one draft, whose figure survives other answers, another desig
     await page.locator("#undo-program").click();
     await titled(page, "Ours");
 
+    // Another diagram has no answer, and undoing it brings this one's back.
+    await page.locator("#step-twice").selectOption("1");
+    await paste(page, "sequenceDiagram\n  Guest->>Hotel: book\n");
+    await until(page, "the answer is gone", async () => (await page.locator("#step-twice").inputValue()) === "");
+    await page.locator("#undo-program").click();
+    await titled(page, "Ours");
+    assert.equal(await page.locator("#step-twice").inputValue(), "1");
+
     await page.locator("#programs").selectOption({ label: "New program" });
     await paste(page, diagram);
     await titled(page, "Ours");
@@ -222,7 +230,7 @@ test("a diagram is one draft, whose figure survives other answers, another desig
     assert.equal(await page.locator("#step-twice").inputValue(), "1");
     await page.locator("#show-diagram").click();
     await shows(page, diagram);
-    assert.equal((await backedUp(page)).length, 2);
+    assert.equal((await backedUp(page)).length, 3);
   }, { picture: null }));
 
 test("a backup adds a draft that differs only in its figure, and keeps the later result of a flashcard and a guess", () =>

@@ -276,6 +276,29 @@ for (const [outlet, addressOf] of Object.entries(OUTLETS)) {
     }));
 }
 
+test("an image of a try that is chosen in Share has its result", async () => {
+  const again = herd.slice(herd.indexOf("[[try]]")).replace("Everybody", "Again, everybody").replace("The whole queue", "Once more, all").replace('crash = "c4"', 'crash = "c3"');
+  await visiting(await linkOf(herd + again), laptop, async (page) => {
+    await share(page, "picture");
+    for (const [index, result] of [["1", "Once more, all woke up."], ["0", "The whole queue woke up."]]) {
+      await page.locator("#export-try").selectOption(index);
+      await idle(page);
+      await page.locator("dialog.sharing .preview[aria-busy=false]").waitFor();
+      const svg = await readFile(await saved(page, "#save-form"), "utf8");
+      assert.ok(unbroken(drawnText(svg)).includes(unbroken(result)), drawnText(svg));
+      assert.equal(await page.locator("#export-try").inputValue(), index);
+    }
+  });
+});
+
+test("on a phone, a slide with two runs shows the button of its try", async () => {
+  await visiting(OUTLETS.slide(await linkOf(herd)), { ...phone, viewport: { width: 360, height: 740 }, picture: null }, async (page) => {
+    const button = await page.locator("#proceed", { hasText: "release" }).boundingBox();
+    const footer = await page.locator(".presenting footer").boundingBox();
+    assert.ok(button.y + button.height <= footer.y, JSON.stringify([button, footer]));
+  });
+});
+
 test("another figure in the same frame has nothing of the last one's try", () =>
   visiting("1/redis-lock-sandbox?figure.controls=tries&embed=1", laptop, async (page) => {
     await page.locator("#proceed").waitFor();

@@ -1,6 +1,7 @@
 //! A Mermaid sequence diagram in the playground: the offer to convert it, and the questions about the result.
 
 use super::pane::checkbox;
+use super::select::{Select, option};
 use super::workspace::{Message, Workspace};
 use crate::ui::context::AppContext;
 use faultline_mermaid::{Answers, Conversion, MODELS_ONLY, Refusal};
@@ -9,7 +10,6 @@ use faultline_state::exploring::command::Command;
 use faultline_state::exploring::inquiry::SubmittedTask;
 use faultline_state::playground::Mermaid;
 use faultline_text::{Text, say};
-use web_sys::HtmlSelectElement;
 use yew::html::Scope;
 use yew::prelude::*;
 
@@ -40,25 +40,20 @@ fn offer(refusal: Option<&Refusal>, app: &AppContext, link: &Scope<Workspace>) -
 }
 
 fn questions(answers: Answers, conversion: &Conversion, app: &AppContext, link: &Scope<Workspace>) -> Html {
-    let question = |id: &'static str,
-                    words: Text,
-                    chosen: Option<usize>,
-                    answer: fn(Answers, Option<usize>) -> Answers| {
-        let onchange = link.callback(move |event: Event| {
-            Message::Answer(answer(answers, event.target_unchecked_into::<HtmlSelectElement>().value().parse().ok()))
-        });
-        html! {
-            <label>
-                <span>{ app.text(&words) }</span>
-                <select class="field" {id} {onchange}>
-                    <option value="" selected={chosen.is_none()}>{ app.text(&Text::new("None", "无")) }</option>
-                    for (number, step) in &conversion.steps {
-                        <option value={number.to_string()} selected={chosen == Some(*number)}>{ step }</option>
-                    }
-                </select>
-            </label>
-        }
-    };
+    let question =
+        |id: &'static str, words: Text, chosen: Option<usize>, answer: fn(Answers, Option<usize>) -> Answers| {
+            let onchange = link.callback(move |value: String| Message::Answer(answer(answers, value.parse().ok())));
+            let value = chosen.map_or(String::new(), |number| number.to_string());
+            html! {
+                <label>
+                    <span>{ app.text(&words) }</span>
+                    <Select {id} label={app.text(&words)} {value} {onchange}>
+                        { option("", &app.text(&Text::new("None", "无"))) }
+                        { for conversion.steps.iter().map(|(number, step)| option(&number.to_string(), step)) }
+                    </Select>
+                </label>
+            }
+        };
     let twice = Text::new("Which step must not happen twice?", "哪一步不能执行两次？");
     let lost = Text::new("Which step must not be lost?", "哪一步不能丢失？");
     let dispatcher = app.dispatcher.clone();

@@ -3,6 +3,7 @@
 use super::SettingsHandle;
 use super::settings::{ExportRequest, HEIGHT_PX_MAX, HEIGHT_PX_MIN, Setting, Settings, has_code, remember_image_frame};
 use crate::ui::context::AppContext;
+use crate::ui::playground::select::{Select, option, placeholder};
 use faultline_export::WIDTH_PX;
 use faultline_figure::live::Played;
 use faultline_link::Theme;
@@ -122,25 +123,25 @@ pub fn image_frame(app: &AppContext, handle: &SettingsHandle, request: Option<&E
     }
 }
 
-/// A file shows one try. Choosing another starts that on the page.
+/// A file shows one try. Choosing one plays it to its result on the page.
 fn guided_try(app: &AppContext) -> Html {
-    let run = &app.state.player.run;
-    let played = Played::of(run, true).map(|played| played.guide.index);
+    let played = Played::of(&app.state.player.run, false).map(|played| played.guide.index);
     let dispatcher = app.dispatcher.clone();
-    let onchange = move |event: Event| {
-        if let Ok(index) = event.target_unchecked_into::<HtmlSelectElement>().value().parse() {
-            dispatcher.emit(Action::Live(Command::StartTry(index)));
+    let onchange = move |index: String| {
+        let state = dispatcher.state();
+        if let Some(played) = index.parse().ok().and_then(|index| Played::whole(&state.player.run, index)) {
+            dispatcher.emit(Action::Live(Command::ReturnToTry(Box::new(played.run.scenario.clone()), played.end())));
         }
     };
+    let label = app.text(&Text::new("Try", "实验"));
+    let tries = app.state.tries().iter().enumerate();
     html! {
         <label>
-            <span>{ app.text(&Text::new("Try", "实验")) }</span>
-            <select class="field" id="export-try" {onchange}>
-                if played.is_none() { <option selected=true>{ app.text(&Text::new("as played", "当前的操作")) }</option> }
-                { for app.state.tries().iter().enumerate().map(|(index, script)| html! {
-                    <option value={index.to_string()} selected={played == Some(index)}>{ app.text(&script.name) }</option>
-                }) }
-            </select>
+            <span>{ label.clone() }</span>
+            <Select id="export-try" {label} value={played.map_or(String::new(), |index| index.to_string())} {onchange}>
+                { placeholder(app.text(&Text::new("as on the page", "与页面一致"))) }
+                { for tries.map(|(index, script)| option(&index.to_string(), &app.text(&script.name))) }
+            </Select>
         </label>
     }
 }

@@ -62,7 +62,7 @@ pub(super) fn advice(view: &View, advice: &Advice) -> Html {
             }
             if !advice.sql.is_empty() { <pre tabindex="0"><code>{ advice.sql.join("\n") }</code></pre> }
             if let Some(fixed) = advice.fixed.clone().filter(|_| !view.app.state.frame.embedded) {
-                <button class="quiet" id="sql-try-fix" onclick={view.scope.callback(move |_| Message::TryFix(fixed.clone()))}>
+                <button class="button" id="sql-try-fix" onclick={view.scope.callback(move |_| Message::TryFix(fixed.clone()))}>
                     { view.say("Try it", "试一试") }
                 </button>
             }

@@ -5,7 +5,7 @@ use super::record::{deed, time_of};
 use super::{Entry, blank, inputs};
 use crate::ShownRun;
 use crate::edits::{FigureEdit, Runs, encoding, stored_after};
-use crate::live::{Guide, Played, violations};
+use crate::live::{Played, violations};
 use crate::neighbours::fix_description;
 use faultline_protocol::Value;
 use faultline_scenario::words::Words;
@@ -44,7 +44,7 @@ pub fn lesson(run: &ShownRun, fix: Option<(&'static str, Value)>) -> Option<Figu
 
     let drafted = run.with_figure_edits(encoding::encode(stored_after(&[edit(run, &tries)], Runs::alone(run))).ok()?);
     let ends_as_written = |index| {
-        let played = Guide::start(&drafted, index).and_then(|guide| Played::through(guide, drafted.warmed_up()));
+        let played = Played::whole(&drafted, index);
         played.is_some_and(|played| {
             played.stops.last().and_then(|it| it.outcome.as_ref()).is_some_and(|it| it.is_as_recorded)
         })

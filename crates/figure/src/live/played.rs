@@ -35,7 +35,12 @@ impl Played {
         Guide::opening(run).is_some_and(|first| first.is_at_start_of(run)) || Played::of(run, true).is_some()
     }
 
-    pub(crate) fn through(guide: Guide, now: Instant) -> Option<Played> {
+    /// The try with this index.
+    pub fn whole(run: &ShownRun, index: usize) -> Option<Played> {
+        Played::through(Guide::start(run, index)?, run.warmed_up())
+    }
+
+    fn through(guide: Guide, now: Instant) -> Option<Played> {
         Played::up_to(guide, now, usize::MAX)
     }
 

@@ -107,7 +107,11 @@ impl<S: Storage> Drafts<S> {
 
     /// The draft that an editor with this content has open.
     pub fn continued_by(&self, content: &Content) -> Option<Draft> {
-        self.list(content.kind()).into_iter().find(|draft| content.continues(&draft.content))
+        let mut drafts = self.list(content.kind());
+        drafts.retain(|draft| content.continues(&draft.content));
+        // A figure's draft also continues one with only its text.
+        let same = drafts.iter().position(|draft| draft.content.continues(content));
+        drafts.into_iter().nth(same.unwrap_or(0))
     }
 
     /// The draft that has the program of this diagram.

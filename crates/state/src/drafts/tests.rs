@@ -116,6 +116,19 @@ fn a_paste_keeps_what_it_replaces_however_similar_that_is() {
 }
 
 #[test]
+fn a_draft_with_a_figure_is_not_taken_for_a_later_one_with_only_its_text() {
+    let mut drafts = Profile::default().drafts();
+    let plain = Content::new(LINK, &design(1));
+    let worded = Content::new(&format!("{LINK}&figure.title=Ours"), &design(1));
+    for content in [&worded, &plain] {
+        drafts.save(content, None);
+    }
+    for content in [worded, plain] {
+        assert_eq!(drafts.continued_by(&content).map(|draft| draft.content), Some(content));
+    }
+}
+
+#[test]
 fn emptying_the_editor_keeps_the_draft() {
     for text in [design(1), "# Short".to_owned()] {
         for empty in [Tab::paste, Tab::typed] {

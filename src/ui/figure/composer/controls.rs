@@ -2,6 +2,7 @@
 
 use super::{Editing, field, section};
 use crate::ui::figure::switches::checkbox;
+use crate::ui::playground::select::{Select, option};
 use faultline_figure::ShownRun;
 use faultline_figure::composition::change::Change;
 use faultline_figure::composition::{Control, ControlKind, offered};
@@ -9,7 +10,6 @@ use faultline_figure::edits::FigureEdit;
 use faultline_protocol::Value;
 use faultline_scenario::Scenario;
 use faultline_text::{Text, say};
-use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 pub(super) type Setting = (&'static str, Value);
@@ -95,19 +95,16 @@ pub(super) fn setting_select(
 ) -> Html {
     let app = &editing.app;
     let settings = settings(&app.state.player.run, scenario, chosen);
-    let options: Html = settings.iter().map(|(name, setting)| {
-        let value = format!("{}={}", setting.0, setting.1);
-        html! { <option key={value.clone()} value={value.clone()} selected={chosen == Some(*setting)}>{ app.text(name) }</option> }
-    }).collect();
+    let value_of = |(key, value): Setting| format!("{key}={value}");
+    let options: Html = settings.iter().map(|(name, setting)| option(&value_of(*setting), &app.text(name))).collect();
 
-    let onchange = move |event: Event| {
-        let index = event.target_unchecked_into::<HtmlSelectElement>().selected_index() - 1;
-        on_choose.emit(usize::try_from(index).ok().and_then(|index| settings.get(index)).map(|(_, setting)| *setting));
-    };
+    let value = chosen.map_or(String::new(), value_of);
+    let onchange = on_choose
+        .reform(move |value: String| settings.iter().map(|(_, setting)| *setting).find(|it| value_of(*it) == value));
     html! {
         <label class="figure-field">
             <span>{ app.text(name) }</span>
-            <select class="field" {id} {onchange}><option value="" selected={chosen.is_none()}>{ "–" }</option>{ options }</select>
+            <Select {id} label={app.text(name)} {value} {onchange}>{ option("", "–") }{ options }</Select>
         </label>
     }
 }
