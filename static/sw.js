@@ -209,10 +209,13 @@ async function forget(coming) {
   const open = await clients.matchAll({ type: "window", includeUncontrolled: true });
   if (open.some(({ id, frameType }) => id !== coming && frameType !== "nested")) return;
 
-  const later = new Set();
-  for (const [index, name] of (await versions()).entries()) {
-    const pages = await pagesIn(name);
-    if (index > 0 && pages.every((address) => later.has(address))) await caches.delete(name);
-    pages.forEach((address) => later.add(address));
-  }
+  // Reading a cache that another call has just deleted would create it again, as the latest.
+  await navigator.locks.request(begins, async () => {
+    const later = new Set();
+    for (const [index, name] of (await versions()).entries()) {
+      const pages = await pagesIn(name);
+      if (index > 0 && pages.every((address) => later.has(address))) await caches.delete(name);
+      pages.forEach((address) => later.add(address));
+    }
+  });
 }

@@ -184,9 +184,10 @@ test("a new version takes over at once and whole, and the old one is kept while 
     await until(page, "the new version has the run", async () => (await cachedFiles(page)).filter((path) => path.endsWith("2pc-all-yes")).length === 2);
     await page.reload();
     await started(page);
-    await until(page, "what nobody needs is forgotten", async () => !(await cachedFiles(page)).includes(before));
+    // Opening a cache while it is deleted would create it again.
+    await until(page, "what nobody needs is forgotten", async () => (await versions(page)).length === 1);
+    assert.ok(!(await cachedFiles(page)).includes(before));
     assert.ok((await cachedFiles(page)).includes(new URL(await module(page)).pathname));
-    assert.equal((await versions(page)).length, 1);
     assert.deepEqual(uncaught(visit), []);
     await visit.close();
   } finally {
