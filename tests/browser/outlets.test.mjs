@@ -302,7 +302,7 @@ test("on a phone, a slide with two runs shows the button of its try", async () =
 test("another figure in the same frame has nothing of the last one's try", () =>
   visiting("1/redis-lock-sandbox?figure.controls=tries&embed=1", laptop, async (page) => {
     await page.locator("#proceed").waitFor();
-    await page.evaluate(() => (location.hash = location.hash.replace("=tries", "=reset")));
+    await page.evaluate(() => (location.hash = "#1/redis-lock-sandbox?figure.controls=reset&embed=1"));
     await page.locator("#start-over").waitFor();
     assert.deepEqual(await texts(page.locator("#composed button")), ["Reset"]);
   }));
