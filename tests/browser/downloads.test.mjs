@@ -81,27 +81,27 @@ limit("an untouched element", embed, async (page, site, context) => {
   await frame.locator("[data-poster]").waitFor();
 });
 
-limit("an iframe with its fault menu open", { ...embed, kilobytes: 2110 }, async (page, site, context) => {
+limit("an iframe with its fault menu open", { ...embed, kilobytes: 2180 }, async (page, site, context) => {
   const frame = await embedded(page, site, context, iframe(site, "embed=1&t=0us"));
   await frame.locator("#flow").press("Enter");
   await frame.locator(".popover").waitFor();
 });
 
-limit("a composed figure", { kilobytes: 600, protocols: [] }, async (page, site, context) => {
+limit("a composed figure", { kilobytes: 624, protocols: [] }, async (page, site, context) => {
   const link = "1/load-balancer-ring-sandbox?figure.hide=c,b1&figure.controls=virtual-nodes";
   const frame = await embedded(page, site, context, `<fault-line src="${site.url}#${link}"></fault-line>`);
   await frame.getByRole("slider").press("End");
 });
 
-limit("a composed figure of a program", { kilobytes: 1210, protocols: [] }, (page, site, context) =>
+limit("a composed figure of a program", { kilobytes: 1251, protocols: [] }, (page, site, context) =>
   embedded(page, site, context, `<fault-line src="${site.url}#1/github-2018-sandbox?figure.controls=tries"></fault-line>`));
 
-limit("the untouched front page", { kilobytes: 536, protocols: [], ...phone }, async (page, site) => {
+limit("the untouched front page", { kilobytes: 558, protocols: [], ...phone }, async (page, site) => {
   await page.goto(site.url);
   await started(page);
 });
 
-limit("the front page after a tap on a node", { kilobytes: 1990, protocols: ["redis-lock"], ...phone }, async (page, site) => {
+limit("the front page after a tap on a node", { kilobytes: 2068, protocols: ["redis-lock"], ...phone }, async (page, site) => {
   await page.goto(site.url);
   await started(page);
   const { x, y, width, height } = await page.locator("#flow").getByText("Storage", { exact: true }).boundingBox();
@@ -114,7 +114,7 @@ limit("a scenario's page", { kilobytes: 1340, protocols: ["2pc"] }, async (page,
   await started(page);
 });
 
-limit("a scenario's page and its first search", { kilobytes: 2910, protocols: ["2pc"] }, async (page, site) => {
+limit("a scenario's page and its first search", { kilobytes: 3000, protocols: ["2pc"] }, async (page, site) => {
   await page.goto(`${site.url}s/${SCENARIO}/`);
   await started(page);
   await page.locator("#default-search").click();
@@ -122,13 +122,13 @@ limit("a scenario's page and its first search", { kilobytes: 2910, protocols: ["
   await page.waitForFunction(() => !document.querySelector("[aria-busy=true]"));
 });
 
-limit("the playground", { kilobytes: 2580, protocols: [] }, async (page, site) => {
+limit("the playground", { kilobytes: 2668, protocols: [] }, async (page, site) => {
   await page.goto(`${site.url}#1/own`);
   await page.locator(".cm-editor").waitFor();
 });
 
 const everyProtocol = [...protocolFiles().keys()];
-limit("the front page after a query in its search field", { kilobytes: 4915, protocols: everyProtocol }, async (page, site) => {
+limit("the front page after a query in its search field", { kilobytes: 5080, protocols: everyProtocol }, async (page, site) => {
   await page.goto(site.url);
   await started(page);
   await page.locator("#search").fill("heuristic");

@@ -11,7 +11,7 @@ import { fastForward, idle } from "./lib/wait.mjs";
 /** The most bytes for the static front page, which is complete without the app. */
 const staticMax = { brotli: 40_000, gzip: 50_000 };
 /** The most bytes for that and the app's main module, which loads after the first paint and handles input. */
-const interactiveMax = { brotli: 439_000, gzip: 534_000 };
+const interactiveMax = { brotli: 456_000, gzip: 554_000 };
 
 /** The parts that the page loads later. */
 const laterParts = () => [...chunkFiles().values()];

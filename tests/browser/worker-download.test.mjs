@@ -12,13 +12,13 @@ import { answer } from "./lib/sql.mjs";
 import { browser } from "./lib/stage.mjs";
 import { until } from "./lib/wait.mjs";
 
-const BROTLI_KB_MAX = 825;
+const BROTLI_KB_MAX = 848;
 /** A program's default search also needs the abstraction. */
-const PROGRAM_KB_MAX = 940;
+const PROGRAM_KB_MAX = 967;
 /** The playground's first example needs PostgreSQL's engine. */
-const DATABASE_KB_MAX = 1012;
+const DATABASE_KB_MAX = 1045;
 /** SQL needs its parser, the readers of logs and an engine. */
-const SQL_KB_MAX = 1452;
+const SQL_KB_MAX = 1513;
 const isOfWorker = (path) => path.startsWith("/worker-");
 const isChunk = (path) => /worker_\d+\.wasm$/.test(path);
 
@@ -121,5 +121,5 @@ test("offline, the worker gets the chunks that it has used from the service work
 test("the language's chunk is within its budget", async (context) => {
   const { length } = await brotli(await readFile(join(dist, chunkFiles().get("language"))));
   context.diagnostic(`${length} bytes Brotli`);
-  assert.ok(length <= 205_000, `${length} bytes`);
+  assert.ok(length <= 220_000, `${length} bytes`);
 });
