@@ -140,6 +140,7 @@ test("a GIF has as many frames as it is said to be cut into, and ends with the w
         const canvas = new OffscreenCanvas(image.displayWidth, image.displayHeight);
         const context = canvas.getContext("2d");
         context.drawImage(image, 0, 0);
+        image.close();
         const { data } = context.getImageData(0, 0, canvas.width, canvas.height);
         const ground = data.slice(0, 4).join();
         let ink = 0;
