@@ -294,7 +294,7 @@ test("an image of a try that is chosen in Share has its result", async () => {
 test("on a phone, a slide with two runs shows the button of its try", async () => {
   await visiting(OUTLETS.slide(await linkOf(herd)), { ...wide, viewport: { width: 360, height: 740 } }, async (page) => {
     const button = await page.locator("#proceed", { hasText: "release" }).boundingBox();
-    const footer = await page.locator(".presenting footer").boundingBox();
+    const footer = await page.locator(".presenting > footer").boundingBox();
     assert.ok(button.y + button.height <= footer.y, JSON.stringify([button, footer]));
   });
 });
