@@ -54,7 +54,7 @@ pub use compiler::errors;
 pub use database::client;
 pub use database::preemption::Preemption;
 pub use error::{Error, Location};
-pub use evidence::{EvidenceWatch, Observation};
+pub use evidence::{EvidenceWatch, Observation, ShortCounter, Sightings};
 pub use faultline_text::id::ID_RANKS;
 pub use inspect::{Inspector, Observed, Queries};
 pub use interface::Interface;

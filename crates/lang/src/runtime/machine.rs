@@ -8,6 +8,7 @@ use super::value::{Kind, Value};
 use super::{logging, methods};
 use crate::bytecode::{Class, Instruction, Module, Op, Symbol};
 use crate::error::Location;
+use crate::evidence::sightings::{SIGHTS_MAX, Sight, Site as SightSite};
 use crate::probe::ComparisonProbe;
 use crate::tracing::Site;
 use faultline_text::say;
@@ -66,6 +67,8 @@ pub struct Machine<'a> {
     pub globals: Cow<'a, [Value]>,
     /// One for each of [`Module::comparisons`]. The top level has none.
     pub probes: &'a [ComparisonProbe],
+    /// Only a property's are kept.
+    pub(crate) sights: Option<Vec<Sight>>,
 }
 
 impl Machine<'_> {
@@ -184,6 +187,7 @@ impl Machine<'_> {
                         if let Some(probe) = self.probes.get(usize::from(probe)) {
                             probe.observe(heap, comparison, left, right);
                         }
+                        note(&mut self.sights, SightSite::Compare(comparison, probe), [left, right]);
                         Value::Bool(heap.compare(comparison, left, right)?)
                     }
                     Op::Format(is_repr) => {
@@ -387,6 +391,9 @@ impl<'a> Machine<'a> {
             return Ok(Some(Trap::Call { receiver, method, arguments, line: thread.location(module).line }));
         }
 
+        if let ("get", Some(key), Some(_)) = (name, arguments.positional.first(), &self.sights) {
+            note(&mut self.sights, SightSite::Get(thread.location(module)), [*key, receiver]);
+        }
         thread.stack.push(heap.method(module, heap.plain(receiver), name, arguments)?);
         Ok(None)
     }
@@ -413,6 +420,13 @@ impl<'a> Machine<'a> {
             }
         }
         Ok(())
+    }
+}
+
+#[inline]
+fn note(sights: &mut Option<Vec<Sight>>, site: SightSite, operands: [Value; 2]) {
+    if let Some(sights) = sights.as_mut().filter(|sights| sights.len() < SIGHTS_MAX) {
+        sights.push(Sight { site, operands });
     }
 }
 
