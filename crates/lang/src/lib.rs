@@ -77,4 +77,4 @@ pub use upgrade::upgraded;
 pub use view::{View, ViewKind};
 
 /// The version of the language. It changes only if a released program would behave differently.
-pub const VERSION: u16 = 2;
+pub const VERSION: u16 = 3;

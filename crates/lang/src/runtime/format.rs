@@ -117,7 +117,11 @@ impl Formatter<'_> {
             }
             Value::Transaction { .. } => self.text += "transaction",
             Value::Object(_) => self.object(value, style, depth)?,
-            Value::Stored(_) => self.value(value.unmarked(), style, depth)?,
+            Value::Numeral(number) if heap.is_redis_client && style == Style::Repr => self.quoted(&number.to_string()),
+            Value::Score(number) if heap.is_redis_client && matches!(style, Style::Str | Style::Repr) => {
+                self.text += &format!("{number}.0");
+            }
+            Value::Numeral(_) | Value::Score(_) | Value::Stored(_) => self.value(value.unmarked(), style, depth)?,
         }
         Ok(())
     }

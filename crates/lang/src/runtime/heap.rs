@@ -101,7 +101,7 @@ impl<'a> Heap<'a> {
 
     #[inline]
     pub fn use_number(&self, value: Value) {
-        if let Value::Int(number) = value {
+        if let Value::Int(number) = value.unmarked() {
             self.largest_number.set(self.largest_number.get().max(number.unsigned_abs()));
         }
     }
@@ -268,7 +268,7 @@ impl<'a> Heap<'a> {
             Value::Unset | Value::None | Value::Stored(_) => false,
             Value::Bool(flag) => flag,
             Value::Duration(UNKNOWN_MICROS) => self.guess(),
-            Value::Int(number) | Value::Duration(number) => number != 0,
+            Value::Int(number) | Value::Numeral(number) | Value::Score(number) | Value::Duration(number) => number != 0,
             Value::Str(slice) => slice.length > 0,
             Value::Member { .. } => self.plain(value) == value || self.truth(self.plain(value)),
             _ => self.count(value) != Some(0),
@@ -288,6 +288,7 @@ impl<'a> Heap<'a> {
         use Kind::{Dict, List, Record, Set, Tuple};
         match value {
             Value::None | Value::Bool(_) | Value::Int(_) | Value::Str(_) | Value::Node(_) => true,
+            Value::Numeral(_) | Value::Score(_) => true,
             Value::Member { .. } => self.plain(value) == value,
             _ => matches!(self.kind(value), Some(List | Tuple | Set | Dict | Record { .. } | Kind::Exception(_))),
         }
@@ -306,6 +307,9 @@ impl<'a> Heap<'a> {
 
     /// The same, for a caller that only makes it part of another string.
     pub fn passed_on(&self, value: Value) -> Outcome<String> {
+        if let Some(number) = self.numeral(value) {
+            return Ok(number.to_string());
+        }
         let Value::Str(slice) = self.plain(value) else { return Err(self.expected("str", value)) };
         self.spend_on_text(slice.length as usize)?;
         Ok(self.text(slice).to_owned())

@@ -387,7 +387,7 @@ impl<'a> Machine<'a> {
             return Ok(Some(Trap::Call { receiver, method, arguments, line: thread.location(module).line }));
         }
 
-        thread.stack.push(heap.method(module, heap.plain(receiver), name, arguments)?);
+        thread.stack.push(heap.method(module, receiver, name, arguments)?);
         Ok(None)
     }
 

@@ -15,7 +15,7 @@ pub mod opaque;
 mod operators;
 pub mod pack;
 mod sequences;
-mod stored;
+pub mod stored;
 mod strings;
 pub mod thread;
 pub mod types;

@@ -15,21 +15,23 @@ pub fn overflow() -> Exception {
 
 impl Heap<'_> {
     pub fn unary(&self, operator: Unary, value: Value) -> Outcome<Value> {
-        Ok(match (operator, value.unmarked()) {
+        let result = match (operator, value.unmarked()) {
             (Unary::Not, _) => Value::Bool(!self.tested(value)?),
             (Unary::Minus, Value::Duration(_)) if value.is_unknown() => value,
             (Unary::Minus, Value::Duration(micros)) => Value::Duration(micros.checked_neg().ok_or_else(overflow)?),
             (Unary::Minus, _) => Value::Int(self.int(value)?.checked_neg().ok_or_else(overflow)?),
             (Unary::Plus, _) => Value::Int(self.int(value)?),
             (Unary::Invert, _) => Value::Int(!self.int(value)?),
-        })
+        };
+        self.score_if_any(&[value], result)
     }
 
     pub fn binary(&mut self, operator: Binary, left: Value, right: Value) -> Outcome<Value> {
         use Binary::*;
         use Value::{Bool, Duration, Int, Str, Time};
 
-        let [left, right] = [left, right].map(Value::unmarked);
+        let marked = if self.is_redis_client { self.numeral_operands(operator, left, right)? } else { [left, right] };
+        let [left, right] = marked.map(Value::unmarked);
         if (left.is_unknown() || right.is_unknown())
             && let Some(result) = self.unknown_result(operator, left, right)
         {
@@ -37,7 +39,7 @@ impl Heap<'_> {
         }
 
         if let (Modulo, template @ Str(_)) = (operator, self.plain(left)) {
-            return self.interpolated(template, right);
+            return self.interpolated(template, marked[1]);
         }
 
         let mut operands = [self.plain(left), self.plain(right)];
@@ -73,7 +75,7 @@ impl Heap<'_> {
         if let (Duration(micros), Add | Multiply | Divide) = (result, operator) {
             self.record_duration(micros.unsigned_abs());
         }
-        Ok(result)
+        self.score_if_any(&marked, result)
     }
 
     /// `+=` and its kin, which change a list, a set or a dict in place.
@@ -197,9 +199,7 @@ impl Heap<'_> {
 
         // Python sorts sets by inclusion.
         let are_ordinary = self.is_ordinary(left) && self.is_ordinary(right) && types != ["set"; 2];
-        // With redis-py, a number from Redis is a string.
-        let may_be_strings = self.is_redis_client && types.contains(&"int") && types.contains(&"str");
-        let python_raises = (are_ordinary && !may_be_strings) || types.contains(&"None");
+        let python_raises = are_ordinary || types.contains(&"None");
 
         let [left, right] = types;
         let message = match operator {

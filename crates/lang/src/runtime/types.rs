@@ -193,7 +193,8 @@ impl<'a> Heap<'a> {
             Value::Node(_) => "Node",
             Value::Member { class, .. } => &self.class(class).name,
             Value::Transaction { .. } => "transaction",
-            Value::Stored(_) => self.type_name(value.unmarked()),
+            Value::Numeral(_) if self.is_redis_client => "str",
+            Value::Numeral(_) | Value::Score(_) | Value::Stored(_) => self.type_name(value.unmarked()),
             Value::Object(_) => self.kind(value).map_or("", |kind| self.kind_name(kind)),
         }
     }

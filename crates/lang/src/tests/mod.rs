@@ -12,6 +12,7 @@ mod mutations;
 mod network;
 mod python;
 mod redis;
+mod redis_values;
 mod relational;
 mod tasks;
 mod unmodelled;
