@@ -6,7 +6,7 @@ use faultline_scenario::untriggered::untriggered;
 use faultline_search::STEPS_DEFAULT;
 
 /// A design, its settings, the choice that breaks it, and how many faults that takes. Each is correct with `fix=on`.
-const CASES: [(&str, &str, &str, usize); 15] = [
+const CASES: [(&str, &str, &str, usize); 17] = [
     ("set-order.py", "", "set-order", 0),
     ("set-after-crash.py", "", "set-order", 2),
     ("row-order.py", "", "row-order", 0),
@@ -22,6 +22,8 @@ const CASES: [(&str, &str, &str, usize); 15] = [
     ("task-start.py", "", "task-start", 0),
     ("task-start.py", "thinks=on", "task-start", 0),
     ("consumer.py", "", "consumer", 0),
+    ("changed-rows.py", "", "row-count", 0),
+    ("letter-case.py", "", "letter-case", 0),
 ];
 
 const STEPS: u64 = 8_000;

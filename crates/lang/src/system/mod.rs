@@ -79,6 +79,7 @@ pub struct NodeSpec {
     pub syncs_in_background: bool,
     /// If it is a `Database`.
     pub schema: Option<Arc<Schema>>,
+    pub(crate) dialect: crate::database::Dialect,
     /// Where it is created.
     pub at: Location,
     class: usize,

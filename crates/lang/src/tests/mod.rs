@@ -9,6 +9,7 @@ mod first_drafts;
 mod identity;
 mod lints;
 mod mutations;
+mod mysql_choices;
 mod network;
 mod python;
 mod redis;
