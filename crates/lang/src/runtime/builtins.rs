@@ -53,9 +53,10 @@ impl Heap<'_> {
             "list" => collection(self, Kind::List)?,
             "tuple" => collection(self, Kind::Tuple)?,
             "set" => collection(self, Kind::Set)?,
-            AS_SECONDS if first.int().is_none() => first,
+            AS_SECONDS if self.type_name(first) != "int" && first.int().is_none() => first,
             "ms" | "seconds" | "minutes" | "hours" | "days" | AS_SECONDS => {
-                self.binary(Binary::Multiply, Value::Int(self.int(first)?), Value::Duration(unit_micros(name)))?
+                let count = if first.is_huge() { first } else { Value::Int(self.int(first)?) };
+                self.binary(Binary::Multiply, count, Value::Duration(unit_micros(name)))?
             }
             "isinstance" => {
                 let class = self.owned(second)?;

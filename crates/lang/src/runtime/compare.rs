@@ -56,7 +56,7 @@ impl Heap<'_> {
         self.use_number(left);
         self.use_number(right);
         if left == right {
-            return Ok(true);
+            return left.bounded().map(|_| true);
         }
 
         if let (Value::Str(one), Value::Str(other)) = (left, right) {
@@ -110,6 +110,9 @@ impl Heap<'_> {
             return Ok(ours.len().cmp(&theirs.len()));
         }
 
+        if left.is_huge() || right.is_huge() {
+            return self.huge_order(left, right);
+        }
         if let Some(order) = self.numeral_order(left, right)?.or_else(|| self.guess_order(left, right)) {
             return Ok(order);
         }
@@ -176,7 +179,7 @@ impl Heap<'_> {
     pub fn check_hashable(&self, value: Value, depth: usize) -> Outcome<()> {
         self.spend(1)?;
         self.check_depth(depth)?;
-        match self.items(value) {
+        match self.items(value.bounded()?) {
             Some((Kind::Tuple | Kind::Record { is_frozen: true, .. }, items)) => {
                 items.iter().try_for_each(|item| self.check_hashable(*item, depth + 1))
             }
@@ -274,7 +277,7 @@ fn rank(value: Value) -> (u8, i64) {
         Value::Str(_) => (4, 0),
         Value::Node(node) => (5, node.into()),
         Value::Numeral(_) | Value::Score(_) | Value::Stored(_) => rank(value.unmarked()),
-        Value::Object(_) | Value::Transaction { .. } => (OBJECT, 0),
+        Value::Object(_) | Value::Transaction { .. } | Value::Huge { .. } => (OBJECT, 0),
         Value::Member { class, index } => (OBJECT + 1, u16::from_le_bytes([index, class]).into()),
     }
 }

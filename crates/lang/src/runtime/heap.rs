@@ -2,7 +2,9 @@
 
 use super::choice::Choices;
 use super::exception::{Exception, Outcome};
+use super::operators::overflow;
 use super::value::{Kind, Object, Slice, Store, Value};
+use crate::error::Location;
 use crate::limits;
 use faultline_database::{Guesses, UNKNOWN_MICROS};
 use faultline_text::{Text, say};
@@ -36,6 +38,8 @@ pub struct Heap<'a> {
     pub has_used_epoch: Cell<bool>,
     /// The line of the latest statement.
     pub line: u16,
+    /// Where the latest [huge value](super::huge) arose.
+    pub(super) overflowed_at: Location,
     pub used_time: Cell<Option<UsedTime>>,
     /// The largest magnitude of an integer that has been computed with, compared, stored or sent.
     pub largest_number: Cell<u64>,
@@ -76,6 +80,7 @@ impl<'a> Heap<'a> {
             durations: Vec::new(),
             has_used_epoch: Cell::new(false),
             line: 0,
+            overflowed_at: Location::default(),
             used_time: Cell::new(None),
             largest_number: Cell::new(0),
             guesses: None,
@@ -277,6 +282,9 @@ impl<'a> Heap<'a> {
 
     /// The error for a value of the wrong type.
     pub fn expected(&self, wanted: &str, value: Value) -> Exception {
+        if value.is_huge() {
+            return overflow();
+        }
         let actual = self.type_name(value);
         let message = say!("Expected {wanted} here, but got {actual}.", "此处应为 {wanted}，实际是 {actual}。");
         Exception::mistake_if(self.is_ordinary(value), message)

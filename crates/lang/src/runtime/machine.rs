@@ -201,6 +201,9 @@ impl Machine<'_> {
             },
         };
 
+        if result.is_huge() && !matches!(instruction.op, Op::Load(_)) {
+            self.heap.overflowed_at = instruction.at;
+        }
         thread.stack.push(result);
         Ok(true)
     }
@@ -229,7 +232,7 @@ impl<'a> Machine<'a> {
             }
             Op::Pop => drop(thread.pop()),
             Op::Store(local) => thread.stack[base + usize::from(local)] = thread.pop(),
-            Op::StoreGlobal(global) => self.globals.to_mut()[usize::from(global)] = thread.pop(),
+            Op::StoreGlobal(global) => self.globals.to_mut()[usize::from(global)] = thread.pop().bounded()?,
             Op::Bury(depth) => {
                 let from = thread.stack.len() - 1 - usize::from(depth);
                 thread.stack[from..].rotate_right(1);
@@ -291,7 +294,12 @@ impl<'a> Machine<'a> {
                 let name = module.name(name);
                 let mut arguments = arguments(thread, site);
                 match heap.builtin(module, name, &mut arguments)? {
-                    Some(result) => thread.stack.push(result),
+                    Some(result) => {
+                        if result.is_huge() {
+                            heap.overflowed_at = thread.location(module);
+                        }
+                        thread.stack.push(result);
+                    }
                     None => return Ok(Some(Trap::Builtin(name, arguments))),
                 }
             }
@@ -301,7 +309,7 @@ impl<'a> Machine<'a> {
             }
             _ => {
                 return Ok(Some(match op {
-                    Op::SetField(name) => Trap::SetField(node(heap, thread.pop())?, name, thread.pop()),
+                    Op::SetField(name) => Trap::SetField(node(heap, thread.pop())?, name, thread.pop().bounded()?),
                     Op::Construct(class, is_group, site) => {
                         let fields = &module.classes[usize::from(class)].fields;
                         let initial = fields.iter().map(|field| self.globals[usize::from(field.initial)]).collect();

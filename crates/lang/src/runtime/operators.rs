@@ -2,15 +2,16 @@
 
 use super::exception::{Exception, ExceptionKind, Outcome};
 use super::heap::Heap;
+use super::huge;
 use super::value::{Kind, Value};
 use crate::bytecode::{Binary, Unary};
 use faultline_text::{Text, say};
 
+pub(super) const OVERFLOW: Text =
+    Text::new("The result does not fit in 64 bits. Use smaller numbers.", "结果超出 64 位整数的范围。请使用更小的数。");
+
 pub fn overflow() -> Exception {
-    Exception::fatal(say!(
-        "The result does not fit in 64 bits. Use smaller numbers.",
-        "结果超出 64 位整数的范围。请使用更小的数。"
-    ))
+    Exception::fatal(OVERFLOW)
 }
 
 impl Heap<'_> {
@@ -43,6 +44,9 @@ impl Heap<'_> {
         }
 
         let mut operands = [self.plain(left), self.plain(right)];
+        if left.is_huge() || right.is_huge() {
+            return huge::result(operator, operands[0], operands[1]);
+        }
         if matches!((operator, left), (Divide | Modulo, Time(_)) | (Subtract, Duration(_))) {
             operands = self.since_epoch(operands);
         }
@@ -70,7 +74,9 @@ impl Heap<'_> {
             _ => return self.combined(operator, left, right),
         };
 
-        let result = self.arithmetic(operator, one, other).map(wrap)?;
+        let Some(result) = self.arithmetic(operator, one, other)?.map(wrap) else {
+            return huge::result(operator, left, right);
+        };
         // A difference is usually an elapsed time, which follows from the run's faults instead of bounding them.
         if let (Duration(micros), Add | Multiply | Divide) = (result, operator) {
             self.record_duration(micros.unsigned_abs());
@@ -91,10 +97,11 @@ impl Heap<'_> {
         Ok(left)
     }
 
-    fn arithmetic(&mut self, operator: Binary, one: i64, other: i64) -> Outcome<i64> {
+    /// `None` if it overflows.
+    fn arithmetic(&mut self, operator: Binary, one: i64, other: i64) -> Outcome<Option<i64>> {
         // Python rounds a quotient down, so a remainder has the sign of the divisor.
         let is_rounded = || one.wrapping_rem(other) != 0 && (one < 0) != (other < 0);
-        let result = match operator {
+        Ok(match operator {
             Binary::Divide | Binary::Modulo if other == 0 => {
                 return Err(self.raise_text(ExceptionKind::ZeroDivisionError, "division by zero"));
             }
@@ -115,8 +122,7 @@ impl Heap<'_> {
             Binary::Xor => Some(one ^ other),
             Binary::ShiftLeft => (other < 64).then(|| one << other).filter(|shifted| shifted >> other == one),
             Binary::ShiftRight => Some(one >> other.min(63)),
-        };
-        result.ok_or_else(overflow)
+        })
     }
 
     fn repeated(&mut self, sequence: Value, times: i64) -> Outcome<Value> {

@@ -10,6 +10,7 @@
 
 use super::exception::{ExceptionKind, Outcome};
 use super::heap::Heap;
+use super::operators::overflow;
 use super::value::{Kind, Object, Slice, Value, Zero};
 use faultline_text::Text;
 use std::sync::Arc;
@@ -162,6 +163,7 @@ impl<'a> Packer<'a> {
                 self.tagged(tag::TRANSACTION, u64::from(number) << 8 | u64::from(database))
             }
             Value::Object(index) => self.object(index, depth)?,
+            Value::Huge { .. } => return Err(overflow()),
             Value::Numeral(0) => self.tagged(tag::STORED, 0),
             Value::Numeral(number) => self.tagged(tag::NUMERAL, zigzag(number)),
             Value::Score(number) => self.tagged(tag::SCORE, zigzag(number)),

@@ -186,8 +186,8 @@ impl<'a> Heap<'a> {
         match value {
             Value::Unset | Value::None => "None",
             Value::Bool(_) => "bool",
-            Value::Int(_) => "int",
-            Value::Duration(_) => "duration",
+            Value::Int(_) | Value::Huge { is_duration: false } => "int",
+            Value::Duration(_) | Value::Huge { is_duration: true } => "duration",
             Value::Time(_) => "time",
             Value::Str(_) => "str",
             Value::Node(_) => "Node",

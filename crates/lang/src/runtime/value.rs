@@ -30,6 +30,10 @@ pub enum Value {
     Numeral(i64),
     Score(i64),
     Stored(Zero),
+    /// A [positive number or duration](super::huge) beyond 64 bits.
+    Huge {
+        is_duration: bool,
+    },
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,6 +1,7 @@
 //! Tests of the language, without the simulator.
 
 mod autonomous;
+mod backoff;
 mod changed;
 mod components;
 mod database;
