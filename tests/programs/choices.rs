@@ -241,5 +241,5 @@ fn a_set_that_changes_its_order_at_a_wait_is_explained() {
 #[test]
 fn a_program_with_a_redis_is_told_that_numbers_come_back_as_text() {
     let run = run_of(&format!("redis = Redis()\n{}", program("redis.set('n', 1)", "True")), "");
-    assert!(run.scenario.protocol.not_modelled().iter().any(|it| it.en.contains("as text in redis-py")));
+    assert!(run.scenario.protocol.not_modelled().iter().any(|it| it.en.contains("decode_responses=True")));
 }
