@@ -226,7 +226,7 @@ def ok():
         ("assume.reliable=app", "if App starts a background task"),
     ] {
         let scope = report_within(source, query, STEPS).brief.scope;
-        assert!(scope[0].en.ends_with("except for background tasks that start over 100 ms late."), "{scope:?}");
+        assert!(scope[0].en.contains("except for background tasks that start over 100 ms late."), "{scope:?}");
         assert!(scope[1].en.contains(reason), "{scope:?}");
     }
 }

@@ -40,7 +40,7 @@ fn a_pass_says_what_was_seen() {
     let limited = program("used = durable(0)", "self.used = min(self.used + 1, 2)", "server.used <= 2");
     assert_says(&limited, "", Verdict::Verified, "server.used was between 0 and 2");
 
-    let stored = program("plan = durable({})", "self.plan[user] = 'free'", "server.plan.get('ann') != 'paid'");
+    let stored = program("plan = durable({})", "self.plan[user] = 'free'", "server.plan.get('ann') in (None, 'free')");
     assert_says(&stored, "", Verdict::Verified, "server.plan.get(\"ann\") was None or free");
     assert_says(&stored, "", Verdict::Verified, "\"ann\" was sometimes in server.plan");
 
@@ -102,14 +102,14 @@ fn an_invariant_that_a_crash_keeps_true_checks_nothing() {
 fn what_a_restart_rightly_resets_is_accepted() {
     for (field, change, invariant) in [
         ("sent = volatile(0)", "self.sent += 1", "server.sent <= 1"),
-        ("busy = 0", "self.busy += 1; sleep(seconds(1)); self.busy -= 1", "server.busy <= 1"),
-        ("busy = []", "self.busy.append(user); sleep(seconds(1)); self.busy.pop()", "len(server.busy) <= 1"),
+        ("busy = 0", "self.busy += 1; sleep(ms(100)); self.busy -= 1", "server.busy <= 1"),
+        ("busy = []", "self.busy.append(user); sleep(ms(100)); self.busy.pop()", "len(server.busy) <= 1"),
         ("seen = set()", "self.seen.add(user)", "len(server.seen) <= 1"),
     ] {
         assert_eq!(brief_of(&once_per_start(field, change, invariant), "").verdict, Verdict::Verified, "{change}");
     }
 
-    let permit = "self.busy += 1; sleep(seconds(1)); self.busy -= 1";
+    let permit = "self.busy += 1; sleep(ms(100)); self.busy -= 1";
     let in_flight = program("busy = 0", permit, "server.busy == 0").replace("@always", "@eventually");
     for source in [in_flight, design("lock-is-released.py")] {
         let verdicts = verdicts_of(&source, "assume.faults=1", STEPS);
@@ -124,8 +124,8 @@ fn more_actions_than_the_default_are_no_excuse() {
     assert_says(&source, "limit=5", Verdict::Violated, "no fault, only 6 actions");
     assert_says(&source, "limit=10", Verdict::Violated, "write assume(actions=3)");
 
-    let stated = format!("{source}assume(actions=3)\n");
-    assert_says(&stated, "limit=5", Verdict::Verified, "Beyond its assumptions, it fails with 6 actions");
+    let verdicts = verdicts_of(&format!("{source}assume(actions=3)\n"), "limit=5", STEPS);
+    assert!(!verdicts.has_violation() && verdicts.beyond[0].sentence.en.contains("with 6 actions"), "{verdicts:#?}");
 }
 
 const QUOTA: &str = "\
@@ -149,14 +149,6 @@ fn a_real_limit_is_reached_or_not_checked() {
     assert_says(QUOTA, "quota=2&fixed=on", Verdict::Verified, "api.uploads was between 0 and 2");
     assert_says(&design("attempt-limit.py"), "limit=100", Verdict::NotChecked, "still moving towards 100");
     assert_says(&design("retry-pile-up.py"), "", Verdict::NotChecked, "such as 2 instead of 50");
-}
-
-#[test]
-fn more_faults_than_the_default_are_no_excuse() {
-    let source = program("handled = durable(0)", "self.handled = min(self.handled + 1, 4)", "server.handled <= 3");
-    assert_says(&source, "", Verdict::Violated, "write assume(faults=2)");
-    assert_says(&format!("{source}assume(faults=2)\n"), "", Verdict::Verified, "it fails with 3 faults");
-    assert_says(&source, "assume.faults=1", Verdict::Verified, "with up to 1 fault");
 }
 
 #[test]

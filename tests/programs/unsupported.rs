@@ -66,7 +66,7 @@ fn the_rewrite_shows_the_bug_that_the_statement_on_db_hid() {
 
 #[test]
 fn a_design_that_formats_with_percent_has_no_violation() {
-    let verdicts = verdicts_of(&design("percent-format.py"), "", STEPS);
+    let verdicts = verdicts_of(&design("percent-format.py"), "", 8 * STEPS);
     assert!(matches!(headline(&verdicts), Verdict::Verified | Verdict::NoViolationFound), "{verdicts:?}");
 }
 

@@ -71,9 +71,15 @@ fn the_keys_of_a_redis_are_evidence_too() {
             "
 class Client(Node):
     def main(self):
-        redis.set('job', 1, ex=5, wait=False)
+        redis.set('job', 1, wait=False)
+        sleep(seconds(5))
+        while True:
+            try:
+                return redis.delete('job')
+            except Timeout:
+                sleep(seconds(1))
 client, redis = Client(), Redis({options})
-assume(faults=1, reliable=client, clocks='synchronized')
+assume(faults=1, reliable=client, ordered=client, max_delay=seconds(1), max_pause=seconds(1))
 @eventually
 def drained():
     return 'job' not in redis.data

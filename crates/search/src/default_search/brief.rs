@@ -2,6 +2,7 @@
 
 use super::findings::Finding;
 use super::report::{ExplainedCounterexample, Status};
+use super::rows::is_untried;
 use super::search::Search;
 use crate::brief::{Brief, NextStep};
 use crate::checker::{Checker, End};
@@ -171,7 +172,12 @@ impl Search {
             ),
         };
 
-        let extent = match verdict {
+        // A search that has only run out of budget still says how far it has got.
+        let mut unchecked = verdicts.rows.iter().filter(|row| row.verdict == Verdict::NotChecked);
+        let lacks_only_budget =
+            verdict == Verdict::NotChecked && self.has_untried_single_faults() && unchecked.all(is_untried);
+        let progress = if lacks_only_budget { Verdict::NoViolationFound } else { verdict };
+        let extent = match progress {
             Verdict::Verified => self.proof_scope(verdicts),
             Verdict::NoViolationFound => Some(self.search_scope(verdicts)),
             Verdict::NotChecked | Verdict::Violated => None,
@@ -180,7 +186,7 @@ impl Search {
         let extent = extent.map(|extent| self.with_races(extent));
         let scope = extent.into_iter().chain(self.first_beyond()).chain(evidence).collect();
         let path = self.unreproduced_path().filter(|_| verdict == Verdict::NotChecked);
-        Brief { scope, next: self.next_step(verdict, verdicts), path, ..Brief::new(verdict, result) }
+        Brief { scope, next: self.next_step(progress, verdicts), path, ..Brief::new(verdict, result) }
     }
 
     /// Authors do not think of a few milliseconds of jitter as a fault.
@@ -298,8 +304,7 @@ impl Search {
                 let reads_clock = self.checker.as_ref().is_some_and(Checker::reads_clock);
                 let path = self.unreproduced_path().map(|_| if reads_clock { HAS_TIMED_PATH } else { HAS_PATH });
                 let advice = path.or_else(|| self.suspect_run(verdicts)).or_else(|| self.event_limit_advice());
-                let advice = advice.or_else(|| self.short_counter_advice()).map(NextStep::Change);
-                advice.or(longer.filter(|_| self.has_untried_single_faults()))
+                advice.or_else(|| self.short_counter_advice()).map(NextStep::Change)
             }
             Verdict::NoViolationFound if self.status != Status::Complete && self.needs_only_budget() => longer,
             Verdict::NoViolationFound => self.why_no_proof(verdicts, longer),

@@ -24,6 +24,11 @@ use faultline_text::{Text, counted, grouped, say};
 const UNTRIED: Text =
     Text::new("the budget ran out before every single fault was tried", "预算用完时还没有试完所有单个故障");
 
+/// Whether that is why a row is not checked. A `@sometimes` property that is not reached yet only lacks budget too.
+pub(super) fn is_untried(row: &Row) -> bool {
+    [UNTRIED, Row::NOT_REACHED].iter().any(|why| row.detail.en.ends_with(&*why.en))
+}
+
 impl Search {
     pub(super) fn current_verdicts(&self) -> Verdicts {
         let scenario = &self.setup.scenario;
@@ -54,7 +59,7 @@ impl Search {
             verdicts.left_out.extend(self.truncation());
             verdicts.left_out.extend(self.unexposed_mistakes(&verdicts));
             let suspect = self.suspect_run(&verdicts).into_iter();
-            verdicts.notes = suspect.chain(self.evidence_notes(&verdicts)).chain(self.notes(&verdicts)).collect();
+            verdicts.notes = suspect.chain(self.notes(&verdicts)).chain(self.evidence_notes(&verdicts)).collect();
         }
         verdicts
     }
