@@ -72,12 +72,9 @@ fn the_keys_of_a_redis_are_evidence_too() {
 class Client(Node):
     def main(self):
         redis.set('job', 1, wait=False)
-        sleep(seconds(5))
         while True:
-            try:
-                return redis.delete('job')
-            except Timeout:
-                sleep(seconds(1))
+            sleep(seconds(5))
+            redis.delete('job', wait=False)
 client, redis = Client(), Redis({options})
 assume(faults=1, reliable=client, ordered=client, max_delay=seconds(1), max_pause=seconds(1))
 @eventually

@@ -74,9 +74,10 @@ impl System {
                     |value| if side == 0 { order(comparison, value, limit) } else { order(comparison, limit, value) };
 
                 let rises = outcome(least) != outcome(i64::MAX);
-                let (reached, next, has_grown) = match rises {
-                    true => (greatest, greatest.saturating_add(1), widest.1 > greatest),
-                    false => (least, least.saturating_sub(1), widest.0 < least),
+                let (reached, next, has_grown) = if rises {
+                    (greatest, greatest.saturating_add(1), widest.1 > greatest)
+                } else {
+                    (least, least.saturating_sub(1), widest.0 < least)
                 };
                 let is_short = [greatest, next].into_iter().all(|value| outcome(value) == outcome(least));
                 if outcome(least).is_some() && is_short && (has_grown || wide.is_none()) {
@@ -183,16 +184,20 @@ impl Values {
 
     /// `None` if some have no short name.
     fn described(&self, name: &str) -> Option<Text> {
-        let range = self.range.map(|(least, greatest)| match least == greatest {
-            true => say!("{least}", "{least}"),
-            false => say!("between {least} and {greatest}", "{least} 到 {greatest}"),
+        let range = self.range.map(|(least, greatest)| {
+            if least == greatest {
+                say!("{least}", "{least}")
+            } else {
+                say!("between {least} and {greatest}", "{least} 到 {greatest}")
+            }
         });
         let words = self.words.iter().map(|word| say!("{word}", "{word}"));
         let values = words.chain(range).reduce(|all, next| say!("{all} or {next}", "{} 或 {}", all.zh, next.zh));
         let values = values.filter(|_| !self.has_others)?;
-        Some(match self.has_varied() {
-            true => say!("{name} was {values}", "{name} 的取值为 {}", values.zh),
-            false => say!("{name} was always {values}", "{name} 始终为 {}", values.zh),
+        Some(if self.has_varied() {
+            say!("{name} was {values}", "{name} 的取值为 {}", values.zh)
+        } else {
+            say!("{name} was always {values}", "{name} 始终为 {}", values.zh)
         })
     }
 }

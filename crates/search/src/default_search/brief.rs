@@ -142,12 +142,19 @@ impl Search {
             return refusal(&error, verdicts);
         }
 
+        // A search that has only run out of budget still says how far it has got.
+        let mut unchecked = verdicts.rows.iter().filter(|row| row.verdict == Verdict::NotChecked);
+        let lacks_only_budget =
+            verdict == Verdict::NotChecked && self.has_untried_single_faults() && unchecked.all(is_untried);
+        let progress = if lacks_only_budget { Verdict::NoViolationFound } else { verdict };
+
         let worst = verdicts.rows.iter().find(|row| row.verdict == verdict).map(|row| (&row.title, &row.detail));
         let result = match (verdict, worst, &self.tally.untriggered) {
             (Verdict::Violated, Some((title, _)), _) => {
                 say!("No run reaches “{title}”.", "没有任何运行能达到“{title:#}”。")
             }
             (.., Some(warning)) => warning.clone(),
+            _ if lacks_only_budget => Text::new("Not checked: the budget ran out.", "未检查：预算已用完。"),
             (Verdict::NotChecked, Some((title, detail)), _) => {
                 say!("Incomplete: “{title}” was {detail}.", "搜索未完成：“{title:#}”{detail:#}。")
             }
@@ -172,11 +179,6 @@ impl Search {
             ),
         };
 
-        // A search that has only run out of budget still says how far it has got.
-        let mut unchecked = verdicts.rows.iter().filter(|row| row.verdict == Verdict::NotChecked);
-        let lacks_only_budget =
-            verdict == Verdict::NotChecked && self.has_untried_single_faults() && unchecked.all(is_untried);
-        let progress = if lacks_only_budget { Verdict::NoViolationFound } else { verdict };
         let extent = match progress {
             Verdict::Verified => self.proof_scope(verdicts),
             Verdict::NoViolationFound => Some(self.search_scope(verdicts)),

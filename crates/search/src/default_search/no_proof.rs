@@ -64,12 +64,13 @@ impl Search {
         }
 
         let Narrower { call, has_limits, .. } = Narrower::of(space, checker.shortest_wait())?;
-        Some(match has_limits {
-            true => say!(
+        Some(if has_limits {
+            say!(
                 "Try {call}, which leaves out longer pauses and delays.",
                 "可以试试 {call}，但证明不再覆盖更长的停顿和延迟。"
-            ),
-            false => say!("Try {call}.", "可以试试 {call}。"),
+            )
+        } else {
+            say!("Try {call}.", "可以试试 {call}。")
         })
     }
 }
