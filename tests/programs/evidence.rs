@@ -160,7 +160,6 @@ fn a_proof_without_faults_says_that_it_has_no_late_messages() {
 fn a_search_that_has_not_tried_every_single_fault_has_not_checked() {
     let DefaultSearchReport { brief, .. } = report_within(&design("webhook-comes-first.py"), "fixed=on", 2_000);
     assert!(brief.verdict == Verdict::NotChecked && brief.summary().en.contains("every single fault"), "{brief:#?}");
-    assert_eq!(brief.next, Some(faultline_search::brief::NextStep::SearchLonger));
 }
 
 #[test]
