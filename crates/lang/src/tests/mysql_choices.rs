@@ -49,7 +49,7 @@ fn the_options_are_only_for_mysql_and_have_fixed_values() {
         ("engine='mysql', found_rows='no'", "True or False"),
         ("engine='mysql', collation='latin1'", "\"binary\" or \"insensitive\""),
     ] {
-        let error = super::build(&format!("db = Database({options})")).err().expect(options);
+        let error = super::build(&format!("db = Database({options})")).expect_err(options);
         assert!(error.message.en.contains(expected), "{options}: {}", error.message.en);
     }
     assert!(super::build("db = Database(found_rows=True, collation='binary')").is_ok());
