@@ -14,7 +14,6 @@ mod crashes;
 mod databases;
 mod documents;
 mod duplicates;
-mod evidence;
 mod examples;
 mod exceptions;
 mod familiar_calls;

@@ -37,7 +37,6 @@ mod plan;
 mod postgres;
 mod projection;
 mod query;
-mod respelling;
 mod schema;
 pub mod script;
 pub mod sql;

@@ -26,19 +26,14 @@ pub enum Value {
         number: u32,
     },
     Object(u32),
-    /// These three come [from Redis](super::stored): an integer that it has stored, a score, and another false value.
-    Numeral(i64),
-    Score(i64),
+    /// A false value that Redis has [stored](super::stored).
     Stored(Zero),
-    /// A [positive number or duration](super::huge) beyond 64 bits.
-    Huge {
-        is_duration: bool,
-    },
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Zero {
-    Bool = 1,
+    Int,
+    Bool,
     Duration,
 }
 

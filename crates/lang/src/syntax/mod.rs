@@ -7,7 +7,6 @@ pub mod lexer;
 pub mod parser;
 pub mod pasted;
 mod recovery;
-mod spelling;
 mod string;
 pub mod walk;
 
