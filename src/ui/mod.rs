@@ -43,6 +43,7 @@ pub mod playhead;
 pub mod presenting;
 mod resize;
 pub mod scheduler;
+mod select;
 pub mod sharing;
 pub mod shop;
 pub mod sql;

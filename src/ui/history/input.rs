@@ -7,7 +7,7 @@ use crate::ui::environment::window;
 use crate::ui::history::file_chooser::file_chooser;
 use crate::ui::playground::drafts;
 use crate::ui::playground::editor::Edit;
-use crate::ui::playground::select::{Select, placeholder};
+use crate::ui::select::{Select, placeholder};
 use faultline_state::address::HISTORY;
 use faultline_state::drafts::{Document, Kind};
 use faultline_text::Text;

@@ -1,9 +1,9 @@
 //! A Mermaid sequence diagram in the playground: the offer to convert it, and the questions about the result.
 
 use super::pane::checkbox;
-use super::select::{Select, option};
 use super::workspace::{Message, Workspace};
 use crate::ui::context::AppContext;
+use crate::ui::select::{Select, option};
 use faultline_mermaid::{Answers, Conversion, MODELS_ONLY, Refusal};
 use faultline_state::Action;
 use faultline_state::exploring::command::Command;

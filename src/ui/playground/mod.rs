@@ -18,7 +18,6 @@ pub mod editor;
 pub mod file;
 mod help;
 mod pane;
-pub mod select;
 pub mod source;
 mod workspace;
 

@@ -3,7 +3,7 @@
 use super::SettingsHandle;
 use super::settings::{ExportRequest, HEIGHT_PX_MAX, HEIGHT_PX_MIN, Setting, Settings, has_code, remember_image_frame};
 use crate::ui::context::AppContext;
-use crate::ui::playground::select::{Select, option, placeholder};
+use crate::ui::select::{Select, option, placeholder};
 use faultline_export::WIDTH_PX;
 use faultline_figure::live::Played;
 use faultline_link::Theme;

@@ -3,7 +3,7 @@
 use super::answer::with_code;
 use super::run;
 use super::workspace::{Shown, View};
-use crate::ui::playground::select::{Select, option};
+use crate::ui::select::{Select, option};
 use faultline_sql::answer::{Note, Plan, READING};
 use faultline_sql::{Choices, Date, Options};
 use faultline_text::Text;

@@ -3,7 +3,7 @@
 use super::workspace::{Message, View};
 use crate::ui::playground::drafts;
 use crate::ui::playground::editor::{EDITOR_ID, TEXT_ID};
-use crate::ui::playground::select::{Select, option, placeholder};
+use crate::ui::select::{Select, option, placeholder};
 use crate::ui::sharing::export::save;
 use faultline_picture::sql::engine_name;
 use faultline_sql::answer::Status;

@@ -2,7 +2,7 @@
 
 use super::answer::with_code;
 use super::workspace::{Message, Replacement, Shown, View};
-use crate::ui::playground::select::{Select, option};
+use crate::ui::select::{Select, option};
 use faultline_sql::reading::{Proposal, Proposed, Section};
 use faultline_sql::{SESSIONS_MAX, Verdict};
 use faultline_text::{Text, say};

@@ -2,7 +2,7 @@
 
 use super::{Editing, field, section};
 use crate::ui::figure::switches::checkbox;
-use crate::ui::playground::select::{Select, option};
+use crate::ui::select::{Select, option};
 use faultline_figure::ShownRun;
 use faultline_figure::composition::change::Change;
 use faultline_figure::composition::{Control, ControlKind, offered};
