@@ -108,7 +108,7 @@ test("an old link that needs a correction shows no run, and keeps its faults and
     await hasText(page, `# Moved\n${refused}`);
     await edit(page, (source) => source.replace("__str__", "describe"));
     await page.locator("h1", { hasText: "Our schedule" }).waitFor();
-    await address(page, /do=producer@8ms:enqueue.*model=2&figure.hide=redis/);
+    await address(page, /do=producer@8ms:enqueue.*model=3&figure.hide=redis/);
   });
 });
 

@@ -76,8 +76,15 @@ fn a_group_that_is_too_large_is_named_at_its_line() {
 }
 
 #[test]
-fn a_violation_with_three_faults_is_beyond_the_assumptions() {
-    let verdicts = verdicts_of(STARTS, "", STEPS);
+fn a_violation_with_three_faults_is_beyond_the_assumptions_only_if_they_are_stated() {
+    let DefaultSearchReport { brief, .. } = report_within(STARTS, "", STEPS);
+    let advises = brief.change().is_some_and(|it| it.en.contains("write assume(faults=2)"));
+    assert!(brief.verdict == Verdict::Violated && brief.scope[0].en == "It takes 3 faults." && advises, "{brief:#?}");
+
+    let verdicts = verdicts_of(STARTS, "assume.faults=1", STEPS);
+    assert_eq!(headline(&verdicts), Verdict::Verified);
+
+    let verdicts = verdicts_of(&format!("{STARTS}assume(faults=2)\n"), "", STEPS);
     assert!(headline(&verdicts) == Verdict::Verified && !verdicts.rows[0].any_faults);
     assert_eq!(verdicts.beyond[0].sentence.en, "“few” is violated with 3 faults.");
 }
@@ -92,7 +99,7 @@ fn a_proof_that_bounds_crashes_is_not_for_any_number_of_faults() {
 #[test]
 fn a_violation_in_a_state_that_exceeds_a_bound_withdraws_the_proof() {
     let verdicts = verdicts_of(&design("burst-at-the-bound.py"), "", STEPS);
-    assert!(!verdicts.rows[0].any_faults && !verdicts.beyond.is_empty(), "{verdicts:#?}");
+    assert_eq!(headline(&verdicts), Verdict::Violated, "{verdicts:#?}");
 }
 
 #[test]

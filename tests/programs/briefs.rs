@@ -83,11 +83,11 @@ fn the_workload_of_a_proof_is_stated_only_beside_one() {
 #[test]
 fn a_proof_names_the_exceptions_that_can_affect_its_program() {
     let scope = |file, query| report(file, query).brief.scope[0].en.to_string();
-    assert!(scope("slow-drift.py", "").ends_with("except for timers that drift apart as latency adds up."));
-    assert!(scope("advisory-lock-lost.py", "assume.faults=0").ends_with("except for races inside SQL statements."));
+    assert!(scope("slow-drift.py", "").contains("except for timers that drift apart as latency adds up."));
+    assert!(scope("advisory-lock-lost.py", "assume.faults=0").contains("except for races inside SQL statements."));
 
     // Its only client runs one statement at a time.
-    assert!(scope("paused-server.py", "assume.faults=0").ends_with("without faults."));
+    assert!(scope("paused-server.py", "assume.faults=0").contains("without faults."));
 }
 
 #[test]

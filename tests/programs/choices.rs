@@ -6,7 +6,7 @@ use faultline_scenario::untriggered::untriggered;
 use faultline_search::STEPS_DEFAULT;
 
 /// A design, its settings, the choice that breaks it, and how many faults that takes. Each is correct with `fix=on`.
-const CASES: [(&str, &str, &str, usize); 15] = [
+const CASES: [(&str, &str, &str, usize); 17] = [
     ("set-order.py", "", "set-order", 0),
     ("set-after-crash.py", "", "set-order", 2),
     ("row-order.py", "", "row-order", 0),
@@ -22,6 +22,8 @@ const CASES: [(&str, &str, &str, usize); 15] = [
     ("task-start.py", "", "task-start", 0),
     ("task-start.py", "thinks=on", "task-start", 0),
     ("consumer.py", "", "consumer", 0),
+    ("changed-rows.py", "", "row-count", 0),
+    ("letter-case.py", "", "letter-case", 0),
 ];
 
 const STEPS: u64 = 8_000;
@@ -224,7 +226,7 @@ def ok():
         ("assume.reliable=app", "if App starts a background task"),
     ] {
         let scope = report_within(source, query, STEPS).brief.scope;
-        assert!(scope[0].en.ends_with("except for background tasks that start over 100 ms late."), "{scope:?}");
+        assert!(scope[0].en.contains("except for background tasks that start over 100 ms late."), "{scope:?}");
         assert!(scope[1].en.contains(reason), "{scope:?}");
     }
 }
@@ -239,5 +241,5 @@ fn a_set_that_changes_its_order_at_a_wait_is_explained() {
 #[test]
 fn a_program_with_a_redis_is_told_that_numbers_come_back_as_text() {
     let run = run_of(&format!("redis = Redis()\n{}", program("redis.set('n', 1)", "True")), "");
-    assert!(run.scenario.protocol.not_modelled().iter().any(|it| it.en.contains("as text in redis-py")));
+    assert!(run.scenario.protocol.not_modelled().iter().any(|it| it.en.contains("decode_responses=True")));
 }

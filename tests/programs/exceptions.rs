@@ -24,7 +24,7 @@ fn a_violation_that_a_proof_leaves_out_is_found() {
 /// The correct twins of the witnesses, and two designs with several proofs.
 fn correct() -> [(String, &'static str, &'static str); 5] {
     [
-        (design("pile-up.py"), "attempts=20", "at most"),
+        (rewritten(&design("pile-up.py"), "<= POOL", ">= 0"), "attempts=20", "at most"),
         (design("slow-both-ways.py"), "ttl=8s", "slow links"),
         (design("race-after-delay.py"), "same-index=on", "races inside SQL statements"),
         (design("orders.py"), "save-first=on", "disk stalls"),

@@ -74,7 +74,7 @@ fn calls_that_mean_the_same_are_verified() {
         "self.is_done = acquire() is True and acquire() is None",
         "self.is_done = not redis.set('new', 2, xx=True) and redis.set('old', 2, xx=True) and not redis.exists('new')",
         "try:\n    redis.set('k', 1, nx=True, xx=True)\nexcept Failed:\n    self.is_done = True",
-        "self.is_done = redis.pipeline().set('old', 2, xx=True).get('old').execute() == [True, 2]",
+        "self.is_done = redis.pipeline().set('old', 2, xx=True).get('old').execute() == [True, '2']",
         "redis.zadd('z', {'a': 1, 'b': 2})\nself.is_done = redis.zrangebyscore('z', '(1', '+inf') == ['b']",
         "self.is_done = redis.delete('old') == 1 and redis.exists('old') == 0",
         "redis.decr('old')\nself.is_done = int(redis.get('old') or 0) == 0",
@@ -148,6 +148,38 @@ fn what_is_not_modelled_is_an_input_error_in_every_command() {
             assert!(command[0] == "run" || output.contains(expected), "{command:?}: {output}");
         }
     }
+}
+
+#[test]
+fn a_design_that_takes_a_string_from_redis_for_a_number_gets_its_rewrite() {
+    let folder = Folder::new("numerals");
+    let sold_out = |test: &str| design("zero-is-true.py").replace("if redis.get(\"stock\"):", test);
+    let versions = design("versions-compare-as-text.py");
+    for (source, expected) in [
+        (versions.clone(), "int(a) > int(b)"),
+        (design("snowflake-as-score.py"), "beyond 2 ** 53"),
+        (sold_out("if redis.get('stock') != 0:"), "int(value) == 0"),
+    ] {
+        let (code, output) = cli(&["explore", &folder.write("design.py", source), "--steps", "2000"]);
+        assert!(code == 2 && output.contains(expected) && !output.contains('✓'), "{code}: {output}");
+    }
+
+    let converted =
+        versions.replace("latest > redis.get(\"view:version\")", "int(latest) > int(redis.get('view:version'))");
+    for source in [converted, sold_out("if int(redis.get('stock')) != 0:")] {
+        assert_eq!(checked(&source, "assume.faults=0"), Verdict::Verified, "{source}");
+    }
+}
+
+#[test]
+fn a_word_from_redis_equals_its_string_and_the_answer_says_why() {
+    let source = program(
+        "paid = 0\nfor delivery in range(2):\n    if redis.get('order') == 'paid': continue\n    paid += 1\n    \
+         redis.set('order', 'paid')\nself.is_done = paid == 1",
+    );
+    assert_eq!(checked(&source, ""), Verdict::Verified);
+    let left_out = run_of(&source, "").scenario.protocol.not_modelled();
+    assert!(left_out.iter().any(|it| it.en.contains("decode_responses=True")));
 }
 
 #[test]

@@ -88,12 +88,20 @@ fn the_first_line_says_that_only_liveness_lacks_a_proof() {
 }
 
 #[test]
-fn the_narrower_assumptions_that_a_verdict_names_give_a_proof() {
+fn a_narrower_proof_is_reported_before_the_search_ends_and_its_assumptions_give_it_again() {
     let source = tuning("webhook-credits-twice.py");
-    let DefaultSearchReport { brief, .. } = report_within(&source, "fix=on", 100_000);
-    let Some(NextStep::Change(advice)) = &brief.next else { panic!("{brief:#?}") };
-    let (_, arguments) = advice.en.split_once("Try assume(").expect("narrower assumptions");
-    let (arguments, _) = arguments.split_once("), which leaves out longer").expect("what they leave out");
+    let request = Request { steps_max: 100_000, ..Request::of(&link_of(&source, "fix=on")) };
+    let mut search = Search::new(&request, KNOWN).expect("a search");
+    while search.provisional_result().is_none() {
+        assert!(!search.advance(1_000), "{:#?}", search.report().brief);
+    }
+    assert!(search.report().summary.en.contains("So far: Verified only with assume("));
+
+    search.run();
+    let DefaultSearchReport { brief, .. } = search.report();
+    let (_, rest) = brief.scope[0].en.split_once("only with assume(").expect("narrower assumptions");
+    let (arguments, _) = rest.split_once("))").expect("their end");
+    let arguments = format!("{arguments})");
 
     let narrower = source.replace("assume(", &format!("assume({arguments}, "));
     assert_eq!(report_within(&narrower, "fix=on", 100_000).brief.verdict, Verdict::Verified, "{arguments}");

@@ -8,7 +8,7 @@ use proptest::test_runner::{Config, RngSeed};
 fn a_link_carries_its_program_and_its_faults() {
     let link = link_of(source_of("pay.py"), "send-key=on&drop=bank:charge-reply:api");
     let text = link.to_string();
-    assert!(text.starts_with("1/own?send-key=on&drop=bank:charge-reply:api&model=2&code="), "{text}");
+    assert!(text.starts_with("1/own?send-key=on&drop=bank:charge-reply:api&model=3&code="), "{text}");
     assert_eq!(Link::read(&text, KNOWN), Ok(link.clone()));
     assert_eq!(Link::read(&format!("https://example.org/#{text})."), KNOWN).map(|it| it.scenario), Ok(link.scenario));
 }

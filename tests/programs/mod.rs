@@ -14,6 +14,7 @@ mod crashes;
 mod databases;
 mod documents;
 mod duplicates;
+mod evidence;
 mod examples;
 mod exceptions;
 mod familiar_calls;

@@ -76,7 +76,7 @@ def intact():
 fn a_search_is_complete_only_once_every_single_fault_is_tried() {
     let folder = Folder::new("single-faults");
     let file = format!("{}?compares=on&assume.faults=1", folder.write("poller.py", design("clock-poller.py")));
-    let (code, report) = cli(&["explore", &file, "--require-complete", "--steps", "1500"]);
+    let (code, report) = cli(&["explore", &file, "--steps", "1500"]);
     assert!(code == 3 && report.contains("but not every single fault"), "{report}");
     let (code, report) = cli(&["explore", &file, "--require-complete"]);
     assert!(code == 0 && !report.contains("not every"), "{report}");

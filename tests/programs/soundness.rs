@@ -12,7 +12,7 @@ use std::ops::Range;
 pub fn generated(seed: u64) -> String {
     let draw = |index: u64, count: u64| mix(mix(seed) ^ index) % count;
     let either = |index, safe: &str, other: &str| if draw(index, 4) > 0 { safe } else { other }.to_owned();
-    let count = either(0, "durable(0)", "0");
+    let count = either(0, "durable(0)", "volatile(0)");
     let seen = either(1, "durable(set())", "set()");
     let key = either(2, "'key'", "unique()");
     let call = either(3, "self.apply(key)", "self.apply(key, wait=False)");

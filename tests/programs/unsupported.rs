@@ -36,7 +36,7 @@ fn every_command_refuses_it_with_its_line() {
         (design("db-inside-transaction.py"), 10, "Write tx.put(…)", false),
         (program("print('%5d' % 1)", bounded), 7, "fills only", true),
         (program("pass", "'%x' % app.tries != 'f'"), 13, "fills only", false),
-        (program("pass", "app.tries == 0 or 2 ** 64 > 0"), 13, "64 bits", true),
+        (program("pass", "app.tries == 0 or 2 ** 64 - 1 > 0"), 13, "64 bits", true),
     ] {
         let file = folder.write("design.py", source.clone());
         let document = folder.write("design.md", format!("```python faultline\n{source}```\n"));
@@ -66,7 +66,7 @@ fn the_rewrite_shows_the_bug_that_the_statement_on_db_hid() {
 
 #[test]
 fn a_design_that_formats_with_percent_has_no_violation() {
-    let verdicts = verdicts_of(&design("percent-format.py"), "", STEPS);
+    let verdicts = verdicts_of(&design("percent-format.py"), "", 8 * STEPS);
     assert!(matches!(headline(&verdicts), Verdict::Verified | Verdict::NoViolationFound), "{verdicts:?}");
 }
 

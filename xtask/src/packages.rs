@@ -1,7 +1,7 @@
 //! Non-interactive installation of packages from Debian and conda-forge.
 //!
 //! - `apt-get` installs Node.js, the browsers, SPIN and a Chinese font, for root or with passwordless `sudo`.
-//! - It installs Redis, memcached, ZooKeeper and PostgreSQL only for root, because their packages start the servers at
+//! - It installs Redis with redis-py, memcached, ZooKeeper and PostgreSQL only for root, because their packages start the servers at
 //!   every boot.
 //! - micromamba installs actionlint, MySQL 8.4, Trunk and the minimum Rust version into `.tools/`, and for the blog
 //!   tests Node.js 24, Hugo and MkDocs. Without it, Rust comes from rustup, and the rest from the `PATH`.

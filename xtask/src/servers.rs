@@ -7,8 +7,9 @@ use std::path::Path;
 use std::{env, fs};
 
 /// Each server's program or file, and its Debian package.
-const SERVERS: [(&str, &str); 4] = [
+const SERVERS: [(&str, &str); 5] = [
     ("redis-server", "redis-server"),
+    ("/usr/lib/python3/dist-packages/redis/__init__.py", "python3-redis"),
     ("memcached", "memcached"),
     ("/usr/share/java/zookeeper.jar", "zookeeper"),
     ("initdb", "postgresql"),

@@ -86,7 +86,7 @@ fn skips_timestamp(report: &TurnReport) -> bool {
         _ => false,
     };
     report.statements.events.windows(2).any(|pair| match pair {
-        [Event::Unchanged(_), Event::Finished(_, Statement::Query(query), _)] => {
+        [Event::Unchanged { is_in_transaction: true, .. }, Event::Finished(_, Statement::Query(query), _)] => {
             query.assignments().iter().any(stores_time)
         }
         _ => false,

@@ -8,7 +8,7 @@ use crate::obstacle::{self, Obstacle};
 use crate::replay;
 use crate::space::{Space, State};
 use faultline_check::search::{Options, Outcome, Report, Search};
-use faultline_lang::{PropertyKind, Snapshot, limits};
+use faultline_lang::{PropertyKind, Sightings, Snapshot, limits};
 use faultline_sim::fault::Fault;
 use faultline_sim::time::Instant;
 use faultline_text::Text;
@@ -70,6 +70,8 @@ pub struct Proof {
     /// proof verifies nothing by itself.
     pub is_narrow: bool,
     pub bounds: Bounds,
+    /// What each property has seen within them.
+    pub sightings: Vec<Sightings>,
 }
 
 impl Proof {
@@ -288,6 +290,7 @@ impl Prover {
             counts_faults: space.exceeded.iter().any(|resource| resource.counts_faults()),
             is_narrow,
             bounds: bounds.clone(),
+            sightings: (0..system.module.properties.len()).map(|index| system.sightings(index)).collect(),
         });
         let Space { sites, exceeded, .. } = &mut *space;
         let can_widen = sites.locals.design.bounds.widen(exceeded);

@@ -33,9 +33,14 @@ pub(super) fn finish(search: &mut dyn Search) {
 /// The same with a time limit. Returns whether the search has ended by itself.
 pub(super) fn finish_in_time(search: &mut dyn Search, is_out_of_time: &dyn Fn() -> bool) -> bool {
     let progress = Progress::start();
+    let mut has_reported = false;
     while !is_out_of_time() {
         if search.advance(STEPS_PER_CLOCK_CHECK) {
             return true;
+        }
+        if !has_reported && let Some(result) = search.provisional_result() {
+            has_reported = true;
+            progress.keep(&format!("So far: {result}"));
         }
         progress.show_effort(search.effort());
     }
@@ -55,6 +60,13 @@ impl Progress {
     /// `status` is called only if a line is due. It must be short, because a line that wraps cannot be erased.
     pub fn show(&self, status: impl FnOnce() -> String) {
         self.show_at(self.start.elapsed(), status);
+    }
+
+    /// Shows a line that stays.
+    fn keep(&self, line: &str) {
+        if let Some(terminal) = &self.terminal {
+            terminal(&format!("{ERASE_LINE}{line}\n"));
+        }
     }
 
     pub(crate) fn show_states(&self, states: u64) {

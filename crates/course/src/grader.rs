@@ -351,7 +351,7 @@ impl<'a> Program<'a> {
         let steps_max = if is_first { STEPS_DEFAULT } else { LATER_STEPS_MAX };
         let request = Request { steps_max, ..Request::of(&self.link("")?) };
         let proof = self.exercise.proof.filter(|_| is_first);
-        let mut options = Options { looks_beyond: false, ..Options::of(&request) };
+        let mut options = Options { looks_beyond: false, is_exercise: true, ..Options::of(&request) };
         if proof.is_none_or(|faults| faults == 0) {
             options.checker.work_max = if is_first { FIRST_WORK_MAX } else { LATER_WORK_MAX };
         }

@@ -37,6 +37,7 @@ mod plan;
 mod postgres;
 mod projection;
 mod query;
+mod respelling;
 mod schema;
 pub mod script;
 pub mod sql;

@@ -82,11 +82,11 @@ pub(crate) struct Outcome {
     pub count: usize,
     /// MySQL's `LAST_INSERT_ID()`, or every key in PostgreSQL.
     pub generated: Vec<i64>,
-    /// Whether InnoDB has skipped a row that the statement would not change.
-    pub has_unchanged: bool,
+    /// How many rows InnoDB has skipped because the statement would not change them.
+    pub unchanged: usize,
 }
 
-encode_fields!(Outcome { rows, count, generated, has_unchanged });
+encode_fields!(Outcome { rows, count, generated, unchanged });
 
 /// Rows, their versions and their locks. A method that takes a session needs it to have a transaction.
 pub(crate) trait Storage: Encode + Send + Sync {

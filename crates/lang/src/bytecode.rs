@@ -222,6 +222,8 @@ pub struct Class {
 pub struct FieldDeclaration {
     pub name: Symbol,
     pub is_durable: bool,
+    /// Whether it is declared with `volatile(…)`.
+    pub is_reset_intended: bool,
     /// The hidden global that holds its initial value.
     pub initial: u16,
 }
@@ -353,6 +355,13 @@ pub struct Reference {
     pub at: Location,
 }
 
+/// Those of a comparison or a lookup, as the source spells them.
+#[derive(Debug)]
+pub struct Operands {
+    pub at: Location,
+    pub names: [String; 2],
+}
+
 /// A compiled program.
 #[derive(Debug, Default)]
 pub struct Module {
@@ -380,8 +389,9 @@ pub struct Module {
     pub(crate) classes: Vec<Class>,
     pub(crate) views: Vec<crate::view::Declaration>,
     pub(crate) references: Vec<Reference>,
-    /// Where the program tests for equality or membership.
-    pub(crate) comparisons: Vec<Location>,
+    pub(crate) comparisons: Vec<Operands>,
+    /// The calls of `get`, each with its key and its receiver.
+    pub(crate) lookups: Vec<Operands>,
     /// The lines that start a statement of a method, a helper or a property. A line may occur more than once.
     pub(crate) statement_lines: Vec<u16>,
     pub(crate) tracer: Option<Tracer>,

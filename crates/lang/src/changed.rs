@@ -1,7 +1,7 @@
 //! The lines of an older program that still run, but mean something else now. What is refused now is [upgraded](crate::upgraded), or has
 //! its own error.
 
-use crate::bytecode::{Comparison, Unary};
+use crate::bytecode::{Binary, Comparison, Unary};
 use crate::compiler::Compilation;
 use crate::syntax::ast::{Argument, Block, Clause, Expression, Form, Statement, StatementKind};
 use crate::syntax::walk::{expressions, keyword, statements};
@@ -129,6 +129,39 @@ const CHANGES: &[Change] = &[
             "ordered 现在也作用于该节点对你其他节点的调用，这些调用不再丢失、重复或乱序。如果实际上可能发生，请改为列出组件而不是节点。",
         ),
     },
+    Change {
+        since: 3,
+        names: "get hget hgetall lpop rpop lmove lrange smembers zrangebyscore zpopmin",
+        applies: |call| call.is_on_redis() && call.may_tell_a_numeral(),
+        notice: Text::new(
+            "A number that this reads from Redis is now a string, as in redis-py, and a use that depends on the difference is an error. If it is a number, convert it with int(…).",
+            "这里从 Redis 读出的数字现在是字符串，与 redis-py 一致；结果会因此不同的用法将报错。如果读出的是数字，请用 int(…) 转换。",
+        ),
+    },
+    Change {
+        since: 3,
+        names: "zscore zrangebyscore zpopmin",
+        applies: |call| {
+            let has_scores = call.name != "zrangebyscore" || call.has("withscores") || call.arguments.len() > 5;
+            call.is_on_redis() && has_scores && call.reaches(&is_formatting)
+        },
+        notice: Text::new(
+            "A score is now a float, as in redis-py, so 1 is formatted as \"1.0\". To get \"1\", write int(score).",
+            "分数现在是浮点数，与 redis-py 一致，所以 1 会格式化为 \"1.0\"。需要 \"1\" 时请写 int(score)。",
+        ),
+    },
+    Change {
+        since: 3,
+        names: "set setex expire",
+        applies: |call| {
+            let ttl = if call.name == "set" { call.argument(2, "ex") } else { call.argument(1, "time") };
+            call.is_on_redis() && ttl.is_some_and(|ttl| call.program.may_have_fraction(ttl))
+        },
+        notice: Text::new(
+            "This TTL is now rounded down to whole seconds, as in redis-py. To keep its milliseconds, use px or pexpire().",
+            "这个 TTL 现在会向下取整到秒，与 redis-py 一致。要保留毫秒，请改用 px 或 pexpire()。",
+        ),
+    },
 ];
 
 /// The lines whose meaning has changed since this version of the language, each with its notice. The source may have errors.
@@ -143,6 +176,10 @@ pub fn changed_lines(source: &str, version: u16) -> Vec<(u16, Text)> {
         }
     });
     lines
+}
+
+fn is_formatting(expression: &Expression) -> bool {
+    matches!(expression.form, Form::Format(_)) || matches!(expression.call(), Some(("str" | "repr" | "format", _)))
 }
 
 /// Visits every call of a program.
@@ -187,6 +224,39 @@ impl<'a> Program<'a> {
         all
     }
 
+    /// Each variable with an expression that it gets all or a part of, by any assignment or loop.
+    fn bindings(&self) -> Vec<(&'a str, &'a Expression)> {
+        let mut all = Vec::new();
+        let mut targets = Vec::new();
+        for statement in &self.statements {
+            match &statement.kind {
+                StatementKind::Assign { targets: own, value } => targets.extend(own.iter().map(|it| (it, value))),
+                StatementKind::For { target, source, .. } => targets.push((target, source)),
+                _ => {}
+            }
+        }
+        for expression in &self.expressions {
+            match &expression.form {
+                Form::Comprehension(_, _, clauses) => {
+                    for clause in clauses {
+                        if let Clause::For { target, source } = clause {
+                            targets.push((target, source));
+                        }
+                    }
+                }
+                Form::Named(name, value) => all.push((&*name.text, &**value)),
+                _ => {}
+            }
+        }
+
+        for (target, value) in targets {
+            if matches!(target.form, Form::Name(_) | Form::Collection(..)) {
+                all.extend(target.all().into_iter().filter_map(Expression::name).map(|name| (name, value)));
+            }
+        }
+        all
+    }
+
     /// Whether a variable is assigned the result of this class or function.
     fn is_made_by(&self, variable: &str, is_maker: fn(&str) -> bool) -> bool {
         let is_made = |value: &Expression| value.call().is_some_and(|(maker, _)| is_maker(maker));
@@ -204,6 +274,15 @@ impl<'a> Program<'a> {
             Form::Name(name) => !is_component(name),
             _ => true,
         }
+    }
+
+    /// Whether a duration may be no whole number of seconds. A variable counts with the values that it is assigned.
+    fn may_have_fraction(&self, duration: &Expression) -> bool {
+        let is_used = |target: &Expression| duration.all().iter().any(|part| part.name() == target.name());
+        let assigned = self.assignments().into_iter().filter(|(target, _)| is_used(target)).map(|(_, value)| value);
+        assigned.chain([duration]).flat_map(Expression::all).any(|part| {
+            matches!(part.call(), Some(("ms" | "now", _))) || matches!(part.form, Form::Binary(Binary::Divide, _))
+        })
     }
 
     /// Whether only the truth of an expression counts, or not even that.
@@ -260,6 +339,11 @@ impl Call<'_> {
         keyword(self.arguments, name).map(|value| &value.form)
     }
 
+    fn argument(&self, position: usize, name: &str) -> Option<&Expression> {
+        let positional = self.arguments.get(position).filter(|it| it.keyword.is_none());
+        positional.map(|it| &it.value).or(keyword(self.arguments, name))
+    }
+
     fn has(&self, option: &str) -> bool {
         !matches!(self.option(option), None | Some(Form::Bool(false) | Form::None))
     }
@@ -307,6 +391,53 @@ impl Call<'_> {
 
     fn is_only_tested(&self) -> bool {
         self.results().into_iter().all(|result| self.program.is_tested(result))
+    }
+
+    /// Whether its result, or a part of it, is an operand of such an expression without passing through `int(…)`. It follows
+    /// assignments and loops, but no calls or fields.
+    fn reaches(&self, is_such: &dyn Fn(&Expression) -> bool) -> bool {
+        let mut bindings = self.program.bindings();
+        let mut variables = Vec::new();
+        while let Some(position) = bindings.iter().position(|(_, value)| self.is_part_of(value, &variables)) {
+            variables.push(bindings.swap_remove(position).0);
+        }
+
+        let has_result = |parent: &Expression| parent.form.children().iter().any(|it| self.is_part_of(it, &variables));
+        self.program.expressions.iter().any(|parent| is_such(parent) && has_result(parent))
+    }
+
+    /// Whether an expression passes on its result, or one of these variables.
+    fn is_part_of(&self, expression: &Expression, variables: &[&str]) -> bool {
+        let is_converted = matches!(expression.call(), Some(("int" | "len" | "bool" | "sum", _)))
+            || matches!(expression.form, Form::Compare(..) | Form::Unary(..))
+            || is_formatting(expression);
+        ptr::eq(expression, self.expression)
+            || expression.name().is_some_and(|name| variables.contains(&name))
+            || (!is_converted && expression.form.children().iter().any(|it| self.is_part_of(it, variables)))
+    }
+
+    /// Whether it is used in a way that differs for a number and its string. Comparing it with a word is not.
+    fn may_tell_a_numeral(&self) -> bool {
+        let is_word = |form: &Form| match form {
+            Form::Name(name) => self.program.is_made_by(name, |maker| matches!(maker, "unique" | "str")),
+            Form::Attribute(_, field) => field == "name",
+            _ => matches!(form, Form::Str(_) | Form::Format(_) | Form::None),
+        };
+        self.reaches(&|parent| {
+            let has = |is_such: fn(&Form) -> bool| parent.form.children().iter().any(|it| is_such(&it.form));
+            match &parent.form {
+                Form::Compare(_, rest) => match rest.first() {
+                    Some((Comparison::Is | Comparison::IsNot, _)) => false,
+                    Some((Comparison::Equal | Comparison::NotEqual | Comparison::In | Comparison::NotIn, _)) => {
+                        !parent.form.children().iter().any(|it| is_word(&it.form))
+                    }
+                    _ => !has(|form| matches!(form, Form::Int(_))),
+                },
+                Form::Binary(Binary::Add, _) => !has(|form| matches!(form, Form::Int(_) | Form::Str(_))),
+                Form::Binary(Binary::Multiply, _) => true,
+                _ => matches!(parent.call(), Some(("min" | "max" | "sorted" | "isinstance" | "repr", _))),
+            }
+        })
     }
 
     /// Only `is` and formatting tell `True` from 1.

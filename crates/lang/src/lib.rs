@@ -54,7 +54,7 @@ pub use compiler::errors;
 pub use database::client;
 pub use database::preemption::Preemption;
 pub use error::{Error, Location};
-pub use evidence::{EvidenceWatch, Observation};
+pub use evidence::{EvidenceWatch, Observation, ShortCounter, Sightings};
 pub use faultline_text::id::ID_RANKS;
 pub use inspect::{Inspector, Observed, Queries};
 pub use interface::Interface;
@@ -77,4 +77,4 @@ pub use upgrade::upgraded;
 pub use view::{View, ViewKind};
 
 /// The version of the language. It changes only if a released program would behave differently.
-pub const VERSION: u16 = 2;
+pub const VERSION: u16 = 3;

@@ -68,7 +68,10 @@ impl Probes {
 impl ComparisonProbe {
     #[inline]
     pub fn observe(&self, heap: &Heap, comparison: Comparison, left: Value, right: Value) {
-        if !self.is_sound.load(Relaxed) && left != Value::None && right != Value::None {
+        // An ordering of different types is an error, but a test for equality is only ever false.
+        use Comparison::{Greater, GreaterOrEqual, Less, LessOrEqual};
+        let is_ordering = matches!(comparison, Less | LessOrEqual | Greater | GreaterOrEqual);
+        if !is_ordering && !self.is_sound.load(Relaxed) && left != Value::None && right != Value::None {
             self.examine(heap, comparison, left, right);
         }
     }
@@ -163,7 +166,7 @@ impl System {
     /// Warnings that rest on all runs so far, so they mean something only after a search.
     pub fn observed_warnings(&self, lints: &Lints) -> Vec<Error> {
         let comparisons = self.module.comparisons.iter().zip(&self.probes.comparisons);
-        let mismatches = comparisons.filter(|(_, probe)| !probe.is_sound.load(Relaxed)).filter_map(|(at, probe)| {
+        let mismatches = comparisons.filter(|(_, probe)| !probe.is_sound.load(Relaxed)).filter_map(|(it, probe)| {
             let [left, right] = probe.mismatch.get()?;
             let fix = match [&**left, &**right] {
                 ["Node", "str"] | ["str", "Node"] => {
@@ -175,7 +178,7 @@ impl System {
                 "This only ever compares {left} with {right}, which are never equal. {fix}.",
                 "这里比较的始终是 {left} 和 {right}，二者永远不会相等。{fix:#}。"
             );
-            Some(warning(*at, message))
+            Some(warning(it.at, message))
         });
 
         let properties = self.module.properties.iter().zip(&self.probes.properties);
@@ -183,7 +186,14 @@ impl System {
         let vacuous = vacuous.filter_map(|(it, probe)| Some(warning(it.at, self.vacuity(it, probe, lints)?)));
 
         let statements = self.module.database().map(|_| database::probe::warnings(&self.probes.statements));
-        statements.unwrap_or_default().into_iter().chain(mismatches).chain(vacuous).collect()
+        let mut warnings: Vec<Error> =
+            statements.unwrap_or_default().into_iter().chain(mismatches).chain(vacuous).collect();
+
+        // A mismatch of types is the cause of a miss at the same place.
+        let mut missed = self.missed_lookups();
+        missed.retain(|miss| warnings.iter().all(|known| known.at != miss.at));
+        warnings.append(&mut missed);
+        warnings
     }
 
     /// The warning about a property that returns something like `condition, "message"`, in its source or in all runs so far.

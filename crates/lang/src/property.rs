@@ -242,12 +242,21 @@ impl System {
 
     /// The largest magnitude of an integer that a property uses in this state.
     pub fn largest_number<'s>(&self, index: usize, snapshot: &dyn Fn(u8) -> Snapshot<'s>) -> u64 {
-        let Some(property) = self.module.properties.get(index) else { return 0 };
+        self.run_aside(index, snapshot).map_or(0, |(heap, _)| heap.largest_number.get())
+    }
+
+    /// Whether a property would be true in a state that no run has.
+    pub(crate) fn would_hold<'s>(&self, index: usize, snapshot: &dyn Fn(u8) -> Snapshot<'s>) -> bool {
+        matches!(self.run_aside(index, snapshot), Some((heap, Stop::Returned(value))) if heap.truth(value))
+    }
+
+    /// Runs a property without recording what it sees.
+    fn run_aside<'s>(&self, index: usize, snapshot: &dyn Fn(u8) -> Snapshot<'s>) -> Option<(Heap<'_>, Stop)> {
         let mut machine = self.machine(limits::STEPS);
         let mut thread = Thread::default();
-        let entered = machine.enter(&mut thread, property.function, None, &[]);
-        machine.run(&mut thread, &mut Observer::new(self, snapshot, 0..=0), entered.err().map(Err));
-        machine.heap.largest_number.get()
+        let entered = machine.enter(&mut thread, self.module.properties.get(index)?.function, None, &[]);
+        let stop = machine.run(&mut thread, &mut Observer::new(self, snapshot, 0..=0), entered.err().map(Err));
+        Some((machine.heap, stop))
     }
 
     /// Like [`System::evaluate`]. If the property is true, this tells whether that depends on a clock reading.
@@ -263,6 +272,7 @@ impl System {
         let mut observer = Observer::new(self, snapshot, property.at.line..=last_line.unwrap_or(0));
 
         let mut machine = self.machine(*run_steps);
+        machine.sights = Some(Vec::new());
         let mut thread = Thread::default();
         let entered = machine.enter(&mut thread, property.function, None, &[]);
         let stop = machine.run(&mut thread, &mut observer, entered.err().map(Err));
@@ -275,6 +285,7 @@ impl System {
         *run_steps -= heap.steps_spent();
         if let Stop::Returned(value) = stop {
             self.probes.properties[index].observe(heap, &observer.read, value);
+            self.record_sights(index, heap, machine.sights.as_deref().unwrap_or_default(), &observer.read, value);
         }
 
         let read = || observer.read.iter().map(|(node, name, _)| (*node, *name)).collect();

@@ -17,6 +17,8 @@ pub fn taken(kind: ChoiceKind, option: u64) -> Text {
             say!("starts a background task {by} late", "推迟 {by} 才启动后台任务")
         }
         ChoiceKind::Consumer => Text::new("delivers a message to another consumer", "把消息投递给另一个消费者"),
+        ChoiceKind::RowCount => Text::new("counts only the rows that an update changed", "只统计 UPDATE 实际修改的行"),
+        ChoiceKind::LetterCase => Text::new("compares strings case-insensitively", "比较字符串时不区分大小写"),
     }
 }
 
@@ -42,6 +44,14 @@ pub fn explained(kind: ChoiceKind) -> Text {
         ChoiceKind::Consumer => {
             Text::new("A queue may give any message to any consumer.", "队列可能把任意消息投递给任意一个消费者。")
         }
+        ChoiceKind::RowCount => Text::new(
+            "MySQL counts only the changed rows of an update, unless the client sets CLIENT_FOUND_ROWS, which PyMySQL does not by default. If yours does, write Database(found_rows=True).",
+            "除非客户端设置了 CLIENT_FOUND_ROWS，否则 MySQL 只统计 UPDATE 实际修改的行，而 PyMySQL 默认不设置。如果你的客户端设置了，请写 Database(found_rows=True)。",
+        ),
+        ChoiceKind::LetterCase => Text::new(
+            "MySQL's default collation ignores case and accents. Normalize the string first, as with lower(). If the column has a binary collation, write Database(collation=\"binary\").",
+            "MySQL 默认的排序规则不区分大小写和重音。请先规范化字符串，如使用 lower()。如果该列使用二进制排序规则，请写 Database(collation=\"binary\")。",
+        ),
     }
 }
 
@@ -75,6 +85,8 @@ impl Uncovered {
                 let advice = match kind {
                     ChoiceKind::SetOrder => Text::new("Write sorted(…).", "请写成 sorted(…)。"),
                     ChoiceKind::RowOrder => Text::new("Add order_by.", "请加上 order_by。"),
+                    ChoiceKind::RowCount => Text::new("Set found_rows.", "请设置 found_rows。"),
+                    ChoiceKind::LetterCase => Text::new("Set collation.", "请设置 collation。"),
                     _ => Text::new("Start fewer tasks at once.", "请减少同时启动的任务。"),
                 };
                 say!("{place} has too many possible orders. {advice}", "{}可能的顺序太多。{}", place.zh, advice.zh)

@@ -56,6 +56,8 @@ impl Payload for Item {
 
     fn hash_into(&self, hasher: &mut Hasher) {
         match self {
+            Item::Message(_, message) if hasher.is_digest() => message.for_digest().identify(&mut Hashing(hasher)),
+            Item::Record(fields) if hasher.is_digest() => fields.for_digest().identify(&mut Hashing(hasher)),
             Item::Message(_, message) => message.identify(&mut Hashing(hasher)),
             Item::Timer(timer) => drop(hasher.bytes(&[timer.kind as u8, timer.slot])),
             Item::Record(fields) => fields.identify(&mut Hashing(hasher)),

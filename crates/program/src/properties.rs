@@ -116,7 +116,10 @@ impl Monitor for Declared {
         let before = acting.before.as_ref();
         let event =
             Observation { property: self.index, node: acting.me, before, snapshot: &snapshot, is_true: result.is_ok() };
-        self.evidence.observe(acting.system(), &event);
+        // Nothing warns of the catalogue's programs.
+        if acting.instance.own_presentation().is_none() {
+            self.evidence.observe(acting.system(), &event);
+        }
         self.failed_line = result.as_ref().err().map(|failure| failure.line);
 
         let declared_why = || {

@@ -15,8 +15,8 @@
 //!
 //! After a search: a comparison of types that cannot be equal; SQL that is not modelled; a property that never returns
 //! a boolean, or whose inputs no run changes. A property that only forbids something, such as
-//! `return not bank.is_overdrawn`, may keep its inputs if a method that ran can set them. Also an `@eventually` property
-//! that a crash satisfies by erasing its evidence (`crates/lang/src/evidence.rs`).
+//! `return not bank.is_overdrawn`, may keep its inputs if a method that ran can set them. Also a lookup that never finds
+//! anything, and a property that a crash satisfies by erasing its evidence (`crates/lang/src/evidence`).
 
 use crate::names;
 use crate::node::ProgramNode;

@@ -62,6 +62,14 @@ impl FaultSpace {
         }
     }
 
+    /// With at most this many faults, of the same kinds.
+    pub fn with_at_most(mut self, faults: u8) -> FaultSpace {
+        let kinds: Vec<FaultKind> = self.budget.allowances().iter().map(|allowance| allowance.kind).collect();
+        self.budget = Budget::up_to(self.budget.in_all().min(faults), &kinds);
+        self.assumptions.faults = self.budget.in_all();
+        self
+    }
+
     /// With pauses, delays and partitions of up to this length, whatever the assumptions say.
     pub fn lasting_up_to(mut self, longest: Span) -> FaultSpace {
         self.assumptions.pause_max = Some(longest);

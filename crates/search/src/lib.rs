@@ -65,6 +65,11 @@ pub trait Search {
     /// How much it has done so far.
     fn effort(&self) -> Effort;
 
+    /// What it has established, if that is worth reporting while it goes on.
+    fn provisional_result(&self) -> Option<faultline_text::Text> {
+        None
+    }
+
     /// Ends the search as if its budget had run out.
     fn stop(&mut self);
 

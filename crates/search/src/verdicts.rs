@@ -93,6 +93,7 @@ impl Verdict {
 impl Row {
     /// Reasons for not checking a property.
     pub(crate) const STOPPED: Text = Text::new("the search stopped at a counterexample", "搜索在找到反例后停止");
+    pub(crate) const NOT_REACHED: Text = Text::new("not reached before the search stopped", "搜索停止前未出现");
     pub(crate) const PENDING: Text = Text::new(
         "still pending when some runs ended without repeating a state",
         "部分运行直到结束都未达成，也没有回到先前的状态",
@@ -185,9 +186,7 @@ impl Row {
             (true, ..) => Row::verified(property, Text::new("reached", "可达")),
             (_, false, _) => Row::no_violation(property, Text::new("not reached", "未出现"), true),
             (_, true, true) => Row::never_reached(property),
-            (_, true, false) => {
-                Row::not_checked(property, &Text::new("not reached before the search stopped", "搜索停止前未出现"))
-            }
+            (_, true, false) => Row::not_checked(property, &Row::NOT_REACHED),
         }
     }
 }

@@ -27,6 +27,10 @@ pub enum ChoiceKind {
     TaskStart,
     /// An option is how many consumers a queue skips.
     Consumer,
+    /// MySQL counts the rows that an update has matched, or only those that it has changed.
+    RowCount,
+    /// MySQL tells apart two strings that differ only in case, or takes them for equal.
+    LetterCase,
 }
 
 /// A choice that a handler has made.
@@ -54,8 +58,15 @@ pub struct Pick {
 pub struct Tally(Vec<[u32; ChoiceKind::ALL.len()]>);
 
 impl ChoiceKind {
-    pub const ALL: [ChoiceKind; 5] =
-        [ChoiceKind::SetOrder, ChoiceKind::RowOrder, ChoiceKind::IdOrder, ChoiceKind::TaskStart, ChoiceKind::Consumer];
+    pub const ALL: [ChoiceKind; 7] = [
+        ChoiceKind::SetOrder,
+        ChoiceKind::RowOrder,
+        ChoiceKind::IdOrder,
+        ChoiceKind::TaskStart,
+        ChoiceKind::Consumer,
+        ChoiceKind::RowCount,
+        ChoiceKind::LetterCase,
+    ];
 
     /// In links.
     pub fn key(self) -> &'static str {
@@ -65,6 +76,8 @@ impl ChoiceKind {
             ChoiceKind::IdOrder => "id-order",
             ChoiceKind::TaskStart => LATE_START,
             ChoiceKind::Consumer => "consumer",
+            ChoiceKind::RowCount => "row-count",
+            ChoiceKind::LetterCase => "letter-case",
         }
     }
 }

@@ -108,7 +108,7 @@ impl Driver {
             events: 0,
             events_now: 0,
             has_node_at_limit: false,
-            digest: Some(Hasher::keyed(0)),
+            digest: Some(Hasher::digest()),
         }
     }
 

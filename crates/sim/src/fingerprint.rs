@@ -14,10 +14,12 @@ pub struct Hasher(Mode);
 #[derive(Clone)]
 enum Mode {
     Keyed(SipHasher13),
+    Digest(SipHasher13),
     Fast(u64),
     Capturing(Vec<u8>),
 }
 
+const SECOND_KEY: u64 = 0x6661_756c_746c_696e;
 /// An initial capacity that fits most encodings.
 const ENCODED_BYTES: usize = 768;
 
@@ -40,7 +42,16 @@ pub fn append_encoding(bytes: &mut Vec<u8>, feed: impl FnOnce(&mut Hasher)) {
 impl Hasher {
     /// A hasher whose results depend on `key`: a run's seed, or 0.
     pub fn keyed(key: u64) -> Hasher {
-        Hasher(Mode::Keyed(SipHasher13::new_with_keys(key, 0x6661_756c_746c_696e)))
+        Hasher(Mode::Keyed(SipHasher13::new_with_keys(key, SECOND_KEY)))
+    }
+
+    /// The hasher of a run's digest. Unlike a state's identity, it may leave out what no user can see in a payload.
+    pub fn digest() -> Hasher {
+        Hasher(Mode::Digest(SipHasher13::new_with_keys(0, SECOND_KEY)))
+    }
+
+    pub fn is_digest(&self) -> bool {
+        matches!(self.0, Mode::Digest(_))
     }
 
     /// A cheaper hasher for visited sets. Its results may change between releases, so they must never be stored.
@@ -50,7 +61,7 @@ impl Hasher {
 
     pub fn bytes(&mut self, bytes: &[u8]) -> &mut Hasher {
         match &mut self.0 {
-            Mode::Keyed(hash) => hash.write(bytes),
+            Mode::Keyed(hash) | Mode::Digest(hash) => hash.write(bytes),
             Mode::Fast(hash) => {
                 let (words, rest) = bytes.as_chunks();
                 // The leading 1 marks the length.
@@ -64,7 +75,7 @@ impl Hasher {
 
     pub fn number(&mut self, number: u64) -> &mut Hasher {
         match &mut self.0 {
-            Mode::Keyed(hash) => hash.write(&number.to_le_bytes()),
+            Mode::Keyed(hash) | Mode::Digest(hash) => hash.write(&number.to_le_bytes()),
             Mode::Fast(hash) => *hash = mix(*hash ^ number),
             Mode::Capturing(captured) => captured.extend_from_slice(&number.to_le_bytes()),
         }
@@ -102,7 +113,7 @@ impl Hasher {
 
     pub fn finish(&self) -> u64 {
         match &self.0 {
-            Mode::Keyed(hash) => hash.finish(),
+            Mode::Keyed(hash) | Mode::Digest(hash) => hash.finish(),
             Mode::Fast(hash) => *hash,
             Mode::Capturing(_) => 0,
         }

@@ -147,9 +147,10 @@ fn containers_counters_and_expiries_agree_with_the_server() {
                 (Returns::List, Response::Array(_)) => {
                     (format!("[str(it) for it in redis.{call}]"), literal(&response))
                 }
-                (Returns::Pairs, _) => {
-                    (format!("[str(it) for pair in redis.{call} for it in pair]"), literal(&response))
-                }
+                (Returns::Pairs, _) => (
+                    format!("[str(it) for member, score in redis.{call} for it in (member, int(score))]"),
+                    literal(&response),
+                ),
                 _ => (format!("redis.{call}"), literal(&response)),
             };
             recording.push_call(call, result);

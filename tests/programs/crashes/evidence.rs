@@ -71,9 +71,12 @@ fn the_keys_of_a_redis_are_evidence_too() {
             "
 class Client(Node):
     def main(self):
-        redis.set('job', 1, ex=5, wait=False)
+        redis.set('job', 1, wait=False)
+        while True:
+            sleep(seconds(5))
+            redis.delete('job', wait=False)
 client, redis = Client(), Redis({options})
-assume(faults=1, reliable=client, clocks='synchronized')
+assume(faults=1, reliable=client, ordered=client, max_delay=seconds(1), max_pause=seconds(1))
 @eventually
 def drained():
     return 'job' not in redis.data

@@ -20,9 +20,10 @@ class _Group(list[_T]):
 "#;
 
 /// The declarations that an entry's code does not give, because it is an example or says nothing of types.
-const DECLARED: [(&str, &str); 12] = [
+const DECLARED: [(&str, &str); 13] = [
     ("many", "def many(kind: type[_T], count: int, **fields: Any) -> _Group[_T]"),
     ("durable", "def durable(value: _T) -> _T"),
+    ("volatile", "def volatile(value: _T) -> _T"),
     ("wait_until", "def wait_until(condition: Callable[[], object], timeout: Any = ...) -> bool"),
     ("param", "def param(default: _T, *choices: Any) -> _T"),
     ("Timeout", "class Timeout(Exception)"),

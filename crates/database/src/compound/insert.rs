@@ -75,7 +75,7 @@ impl Run<'_> {
         let outcome = self.query(&|_| query.clone(), None)?;
         self.count += outcome.count;
         let is_replace = matches!(query.action, Action::Insert(_, OnConflict::Replace));
-        if needs_key && (!is_innodb || is_replace || (outcome.count == 1 && !outcome.has_unchanged)) {
+        if needs_key && (!is_innodb || is_replace || (outcome.count == 1 && outcome.unchanged == 0)) {
             self.choices.generated.extend(keys.reserved.pop_front());
         }
         Ok(())

@@ -150,9 +150,10 @@ impl Database {
                 let task = Task { session, query, rows, next_key, found: None, leads_update: false, pace, guesses };
                 let outcome = self.storage.run(&task)?;
                 effects.events.extend(outcome.generated.iter().map(|&key| Event::Generated(session, query.table, key)));
-                effects
-                    .events
-                    .extend((outcome.has_unchanged && connection.has_begun).then_some(Event::Unchanged(session)));
+                if outcome.unchanged > 0 {
+                    let is_in_transaction = connection.has_begun;
+                    effects.events.push(Event::Unchanged { rows: outcome.unchanged, is_in_transaction });
+                }
                 Ok(query.output(engine, outcome)?)
             }
             (Statement::Compound(compound), _) => {

@@ -67,8 +67,11 @@ pub enum Event {
     Overtakes(Session, Session),
     /// An insert's table, and a generated key: only the first in MySQL, and each in PostgreSQL.
     Generated(Session, usize, i64),
-    /// The statement that finishes next is in a transaction, and InnoDB has skipped a row that it would not change.
-    Unchanged(Session),
+    /// InnoDB has skipped this many rows, which the statement that finishes next would not change.
+    Unchanged {
+        rows: usize,
+        is_in_transaction: bool,
+    },
     /// InnoDB's purge has removed these deleted records.
     Purged(Vec<IndexEntry>),
 }

@@ -145,7 +145,7 @@ impl InnoDb {
 
         let write = Write::new(table, Some(old), new);
         cursor.count += usize::from(write.is_some());
-        cursor.has_unchanged |= write.is_none();
+        cursor.unchanged += usize::from(write.is_none());
         cursor.writes.extend(write);
         Ok(())
     }

@@ -24,10 +24,10 @@ pub(super) struct Cursor {
     rows: Vec<Row>,
     pub count: usize,
     /// It follows from `count` and the undo log.
-    pub has_unchanged: bool,
+    pub unchanged: usize,
 }
 
-encode_fields!(Cursor { undo_start, scan, insertion, writes, rows, count; has_unchanged });
+encode_fields!(Cursor { undo_start, scan, insertion, writes, rows, count; unchanged });
 
 impl Cursor {
     pub fn new(undo_start: usize, found: Option<&Row>) -> Cursor {
@@ -52,7 +52,7 @@ impl InnoDb {
         Ok(Outcome {
             rows: std::mem::take(&mut cursor.rows),
             count: cursor.count,
-            has_unchanged: cursor.has_unchanged,
+            unchanged: cursor.unchanged,
             generated: Vec::from_iter(cursor.insertion.keys.first_used),
         })
     }
@@ -95,7 +95,7 @@ impl InnoDb {
             let Some(old) = old else { return Ok(()) };
             let new = (query.action != Action::Delete).then(|| query.updated(&self.schema, &old, None)).transpose()?;
             let write = Write::new(query.table, Some(old), new);
-            cursor.has_unchanged |= write.is_none();
+            cursor.unchanged += usize::from(write.is_none());
             cursor.writes.extend(write);
             cursor.count += 1;
         }

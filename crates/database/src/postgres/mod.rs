@@ -193,7 +193,7 @@ impl Storage for Postgres {
             rows: returned.map(|tuple| self.heap[*tuple].row.clone()).collect(),
             count: cursor.results.len(),
             generated: cursor.generated,
-            has_unchanged: false,
+            unchanged: 0,
         })
     }
 

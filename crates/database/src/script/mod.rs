@@ -208,7 +208,8 @@ impl Writer<'_> {
                 }
                 Entry::Event(Event::Started(_, Statement::Ping) | Event::Finished(_, Statement::Ping, _))
                     if self.script.source.is_none() => {}
-                Entry::Event(Event::Paused(_) | Event::Resumed(_) | Event::Generated(..) | Event::Unchanged(_)) => {}
+                Entry::Event(Event::Paused(_) | Event::Resumed(_) | Event::Generated(..) | Event::Unchanged { .. }) => {
+                }
                 Entry::Event(Event::Overtakes(session, other)) => self.race(*session, *other),
                 Entry::Event(Event::Started(session, statement)) => self.start(*session, statement, later),
                 // A wait that ends within its step is not seen.

@@ -3,7 +3,7 @@
 use super::Compiler;
 use super::scope::Definition;
 use super::view::VIEW_AT_TOP_LEVEL;
-use crate::bytecode::{Class, Op, Site};
+use crate::bytecode::{Class, Op, Operands, Site};
 use crate::database::unmodelled;
 use crate::error::{Error, Location, Result};
 use crate::library::{Component, redis};
@@ -170,6 +170,9 @@ impl Compiler<'_> {
         };
         self.refer(receiver, method, Some(site), at);
         self.emit_at(at, &[Op::Method(method, site)]);
+        if let ("get", [key, ..], false) = (name, arguments, self.is_library) {
+            self.module.lookups.push(Operands { at, names: [key.value.spelt(), receiver.spelt()] });
+        }
 
         // Only the classes of `self` and of a transaction are known here. For any other receiver, it is enough that some
         // class has the method.
@@ -230,10 +233,10 @@ impl Compiler<'_> {
         }
 
         let site = match (name, first) {
-            ("durable", _) => fail!(
+            ("durable" | "volatile", _) => fail!(
                 at,
-                "durable(…) declares a field in a class, as in “count = durable(0)”.",
-                "durable(…) 只用于在类中声明字段，如 count = durable(0)。"
+                "{name}(…) declares a field in a class, as in “count = {name}(0)”.",
+                "{name}(…) 只用于在类中声明字段，如 count = {name}(0)。"
             ),
             ("param", _) => fail!(
                 at,

@@ -246,9 +246,13 @@ impl<'a> Compiler<'a> {
             }
 
             let StatementKind::Function(function) = &statement.kind else {
-                let is_durable =
-                    simple_assignment(statement).is_some_and(|(.., value)| call_of(value, "durable").is_some());
-                class.fields.push(FieldDeclaration { name, is_durable, initial: self.hidden_global() });
+                let is_call = |name| simple_assignment(statement).is_some_and(|(.., it)| call_of(it, name).is_some());
+                class.fields.push(FieldDeclaration {
+                    name,
+                    is_durable: is_call("durable"),
+                    is_reset_intended: is_call("volatile"),
+                    initial: self.hidden_global(),
+                });
                 continue;
             };
 
@@ -274,7 +278,7 @@ impl<'a> Compiler<'a> {
     ) -> Result<()> {
         let outside = self.definitions.len();
         for (field, (name, at, value)) in class.body.iter().filter_map(simple_assignment).enumerate() {
-            self.attempt(&mut |this| match call_of(value, "durable") {
+            self.attempt(&mut |this| match call_of(value, "durable").or(call_of(value, "volatile")) {
                 None => this.expression(value),
                 Some([Argument { keyword: None, value }]) => this.expression(value),
                 Some(_) => {

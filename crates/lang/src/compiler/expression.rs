@@ -2,7 +2,7 @@
 
 use super::Compiler;
 use super::scope::{Definition, targets};
-use crate::bytecode::{Binary, Comparison, NODE_ATTRIBUTES, Op, Reference, Site, Symbol, UNPROBED};
+use crate::bytecode::{Binary, Comparison, NODE_ATTRIBUTES, Op, Operands, Reference, Site, Symbol, UNPROBED};
 use crate::error::{Error, Location, Result};
 use crate::runtime::value::{Kind, Value};
 use crate::syntax::ast::{Clause, Expression, Form, Item};
@@ -141,7 +141,8 @@ impl Compiler<'_> {
                 return Err(enum_lookup(operand.at));
             }
             self.expression(operand)?;
-            let compare = Op::Compare(*comparison, self.probe(*comparison, at));
+            let left = index.checked_sub(1).map_or(first, |previous| &rest[previous].1);
+            let compare = Op::Compare(*comparison, self.probe([left, operand], at));
             if index + 1 == rest.len() {
                 self.emit_at(at, &[compare])
             } else {
@@ -160,13 +161,11 @@ impl Compiler<'_> {
         Ok(())
     }
 
-    /// An ordering of different types is an error, but a test for equality is only ever false.
-    fn probe(&mut self, comparison: Comparison, at: Location) -> u16 {
-        use Comparison::*;
-        if self.is_library || !matches!(comparison, Equal | NotEqual | In | NotIn | Is | IsNot) {
+    fn probe(&mut self, operands: [&Expression; 2], at: Location) -> u16 {
+        if self.is_library {
             return UNPROBED;
         }
-        self.module.comparisons.push(at);
+        self.module.comparisons.push(Operands { at, names: operands.map(Expression::spelt) });
         self.module.comparisons.len() as u16 - 1
     }
 

@@ -10,9 +10,9 @@ use faultline_text::{Text, say};
 
 pub const BUILTINS: &str = "abs all any bool dict enumerate int isinstance len list max min next print range replace \
                             repr reversed set sorted str sum tuple zip assume days durable hours many minutes ms now \
-                            param seconds sender sleep unique wait_until show_bucket show_queue show_states \
-                            show_window";
-const LIBRARY_BUILTINS: [&str; 4] = ["any_consumer", "restarted", "stored", "switch_master"];
+                            param seconds sender sleep unique volatile wait_until show_bucket show_queue \
+                            show_states show_window";
+const LIBRARY_BUILTINS: [&str; 5] = ["any_consumer", "as_score", "restarted", "stored", "switch_master"];
 
 /// What a name refers to.
 #[derive(Clone, Copy, PartialEq)]

@@ -12,7 +12,7 @@ mod spelling;
 pub(crate) mod unmodelled;
 mod values;
 
-pub(crate) use options::{is_table, schema};
+pub(crate) use options::{Dialect, dialect, is_table, schema};
 pub(crate) use request::Request;
 
 use crate::bytecode::Op;

@@ -10,6 +10,13 @@ use crate::system::Field;
 use faultline_database::{Engine, Isolation, Schema, Table};
 use std::sync::Arc;
 
+/// What depends on MySQL's client and collation. Where it is `None`, each statement chooses.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Dialect {
+    pub counts_changed_rows: Option<bool>,
+    pub ignores_case: Option<bool>,
+}
+
 /// Whether a keyword argument declares a table. Any dict does, except one of strings named `foreign_keys`.
 #[inline(never)]
 pub fn is_table(heap: &Heap, name: &str, value: Value) -> bool {
@@ -32,12 +39,7 @@ pub fn schema(
     (fields, values): (&[Field], &[Value]),
     options: &[(Symbol, Value)],
 ) -> Outcome<Arc<Schema>> {
-    let option = |wanted: &str| {
-        options
-            .iter()
-            .find(|(name, value)| module.name(*name) == wanted && *value != Value::None)
-            .map(|(_, value)| *value)
-    };
+    let option = |wanted: &str| option(module, options, wanted);
 
     let engine = option("engine").map_or(Ok(Engine::Postgres), |word| engine(heap, word))?;
     let isolation = option("isolation").map_or(Ok(engine.default_isolation()), |word| isolation(heap, word))?;
@@ -62,6 +64,38 @@ pub fn schema(
         keys.add_foreign_key(column, parent)?;
     }
     Ok(Arc::new(keys.schema))
+}
+
+#[inline(never)]
+pub fn dialect(module: &Module, heap: &Heap, engine: Engine, options: &[(Symbol, Value)]) -> Outcome<Dialect> {
+    let counts_changed_rows = match option(module, options, "found_rows") {
+        None => None,
+        Some(Value::Bool(is_set)) => Some(!is_set),
+        Some(_) => fatal!("found_rows is True or False.", "found_rows 只能是 True 或 False。"),
+    };
+    let ignores_case = match option(module, options, "collation").map(|word| heap.shown(heap.plain(word))).as_deref() {
+        None => None,
+        Some("binary") => Some(false),
+        Some("insensitive") => Some(true),
+        Some(_) => {
+            fatal!("collation is \"binary\" or \"insensitive\".", "collation 只能是 \"binary\" 或 \"insensitive\"。")
+        }
+    };
+    if engine == Engine::InnoDb {
+        return Ok(Dialect { counts_changed_rows, ignores_case });
+    }
+
+    if [counts_changed_rows, ignores_case].contains(&Some(true)) {
+        fatal!(
+            "found_rows=False and collation=\"insensitive\" apply only to MySQL. Remove them, or add engine=\"mysql\".",
+            "found_rows=False 和 collation=\"insensitive\" 只适用于 MySQL。请删除，或加上 engine=\"mysql\"。"
+        );
+    }
+    Ok(Dialect { counts_changed_rows: Some(false), ignores_case: Some(false) })
+}
+
+fn option(module: &Module, options: &[(Symbol, Value)], wanted: &str) -> Option<Value> {
+    options.iter().find(|(name, value)| module.name(*name) == wanted && *value != Value::None).map(|(_, value)| *value)
 }
 
 fn engine(heap: &Heap, word: Value) -> Outcome<Engine> {

@@ -21,8 +21,8 @@ const OPERATORS: &str =
 const HANDLES: &str = "tx txn transaction db database conn cursor";
 
 const SCHEMA: Text = Text::new(
-    "A program has no checks, triggers or other settings: write their reads and locks as statements. The options are engine=\"mysql\", isolation=\"serializable\", indexes=[\"orders(user)\"], unique=[\"users(email)\"], primary_keys=[\"seats(show, seat)\"] and foreign_keys={\"orders.user\": \"users\"}",
-    "程序不支持 CHECK 约束、触发器和其他设置：请把它们的读取和加锁写成语句。可用的选项有 engine=\"mysql\"、isolation=\"serializable\"、indexes=[\"orders(user)\"]、unique=[\"users(email)\"]、primary_keys=[\"seats(show, seat)\"] 和 foreign_keys={\"orders.user\": \"users\"}",
+    "A program has no checks, triggers or other settings: write their reads and locks as statements. The options are engine=\"mysql\", isolation=\"serializable\", found_rows=True, collation=\"binary\", indexes=[\"orders(user)\"], unique=[\"users(email)\"], primary_keys=[\"seats(show, seat)\"] and foreign_keys={\"orders.user\": \"users\"}",
+    "程序不支持 CHECK 约束、触发器和其他设置：请把它们的读取和加锁写成语句。可用的选项有 engine=\"mysql\"、isolation=\"serializable\"、found_rows=True、collation=\"binary\"、indexes=[\"orders(user)\"]、unique=[\"users(email)\"]、primary_keys=[\"seats(show, seat)\"] 和 foreign_keys={\"orders.user\": \"users\"}",
 );
 
 fn is_among(words: &str, word: &str) -> bool {

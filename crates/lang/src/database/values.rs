@@ -2,6 +2,7 @@
 
 use crate::runtime::exception::Outcome;
 use crate::runtime::heap::Heap;
+use crate::runtime::operators::overflow;
 use crate::runtime::value::{Kind, Value};
 use faultline_database::{Datum, Opaque, Row};
 use std::sync::Arc;
@@ -51,6 +52,7 @@ impl Heap<'_> {
             self.contents(value).iter().map(|item| self.datum_at(*item, depth + 1)).collect::<Outcome<Vec<_>>>()?;
 
         Ok(match (value.unmarked(), self.kind(value)) {
+            (Value::Huge { .. }, _) => return Err(overflow()),
             (Value::Bool(flag), _) => Datum::Bool(flag),
             (Value::Int(number), _) => Datum::Int(number),
             (Value::Duration(micros), _) => Datum::Duration(micros),

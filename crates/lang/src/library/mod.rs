@@ -32,7 +32,9 @@ impl Component {
     /// The keywords that its constructor accepts. A database takes any keyword with a dict for a table.
     pub(crate) fn options(self) -> &'static [&'static str] {
         match self {
-            Component::Database => &["engine", "isolation", "indexes", "unique", "primary_keys", "foreign_keys"],
+            Component::Database => {
+                &["engine", "isolation", "indexes", "unique", "primary_keys", "foreign_keys", "found_rows", "collation"]
+            }
             Component::Redis => &["data", "persist", "appendfsync", "replica_of"],
             Component::Queue => &["to", "redeliver", "max_retries", "dead_letter_queue"],
         }

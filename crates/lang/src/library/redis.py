@@ -16,7 +16,7 @@ class Redis(Node):
         self._changed(None)
 
     # The commands have redis-py's signatures. A last parameter called names, keys or values stands for *names, *keys or *values.
-    # stored() marks a result that redis-py would return as a string.
+    # stored() marks a result that redis-py would return as a string, and as_score() one that it would return as a float.
     def get(self, name):
         name = self._spelling(name, self.data)
         self._expire()
@@ -204,7 +204,7 @@ class Redis(Node):
         pairs = self._pairs(self._writable(name, set()))
         count = 0
         for member, score in mapping.items():
-            score = int(score) if isinstance(score, str) else score
+            score = int(score.removesuffix(".0")) if isinstance(score, str) else score
             old = self._find(member, pairs)
             if old is None and not xx:
                 pairs.add((score, member))
@@ -223,14 +223,14 @@ class Redis(Node):
 
     def zscore(self, name, value):
         pair = self._find(value, self._pairs(self._container(name, set())))
-        return pair and pair[0]
+        return pair and as_score(pair[0])
 
     def zrangebyscore(self, name, min="-inf", max="+inf", start=None, num=None, withscores=False):
         pairs = [pair for pair in self._ranked(name) if self._is_within(pair[0], min, True) and self._is_within(pair[0], max, False)]
         if start is not None:
             start, num = self._integer(start), self._integer(num)
             pairs = [] if start < 0 else pairs[start:None if num < 0 else start + num]
-        return [(stored(member), score) if withscores else stored(member) for score, member in pairs]
+        return [(stored(member), as_score(score)) if withscores else stored(member) for score, member in pairs]
 
     def zpopmin(self, name, count=None):
         count = self._count(count)
@@ -239,7 +239,7 @@ class Redis(Node):
         if not lowest:
             return []
         kept = {pair for pair in pairs if pair[1] not in [member for score, member in lowest]}
-        return self._store(name, kept, [(stored(member), score) for score, member in lowest])
+        return self._store(name, kept, [(stored(member), as_score(score)) for score, member in lowest])
 
     def zcard(self, name):
         return len(self._pairs(self._container(name, set())))
@@ -375,7 +375,7 @@ class Redis(Node):
             is_open, bound = bound.startswith("("), bound.removeprefix("(")
             if bound.endswith("inf"):
                 return is_lower == (bound == "-inf")
-            bound = int(bound)
+            bound = int(bound.removesuffix(".0"))
         if bound == 0 and not isinstance(score, int):
             # A real timestamp is positive.
             return is_lower

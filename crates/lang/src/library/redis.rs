@@ -1,10 +1,12 @@
-//! The client's side of `Redis`: the calls that it refuses, because redis-py would or because the model lacks their meaning.
+//! The client's side of `Redis`: what it sends, and the calls that it refuses because redis-py would or the model lacks their meaning.
 
 use crate::bytecode::{Function, Module};
-use crate::runtime::arguments::Arguments;
+use crate::runtime::arguments::{Arguments, Values};
 use crate::runtime::exception::Outcome;
 use crate::runtime::heap::Heap;
+use crate::runtime::stored::inexact_score;
 use crate::runtime::value::{Kind, Value};
+use faultline_database::UNKNOWN_MICROS;
 use faultline_text::{Text, say};
 
 /// A last parameter of `redis.py` with one of these names takes any number of arguments.
@@ -18,6 +20,11 @@ const ZADD: Text = Text::new(
 const LREM: Text = Text::new(
     "lrem() takes a count before the value, as in redis-py. To remove every equal element, write lrem(name, 0, value).",
     "与 redis-py 一样，lrem() 在值之前还有一个 count 参数。要删除所有相等的元素，请写成 lrem(name, 0, value)。",
+);
+
+const FLOAT: Text = Text::new(
+    "This passes a score to Redis as something else. redis-py returns a float, and would send 1 as \"1.0\". Write int(score).",
+    "这里把分数当作其他参数传给了 Redis。redis-py 返回的分数是浮点数，1 会被发送为 \"1.0\"。请写成 int(score)。",
 );
 
 /// The rewrite of a call that has the number of arguments of another client's.
@@ -45,16 +52,47 @@ pub fn check(module: &Module, heap: &Heap, function: &Function, values: &[Value]
             "zrangebyscore() takes start and num together, as in redis-py. For the first n members, write start=0, num=n.",
             "与 redis-py 一样，zrangebyscore() 的 start 和 num 必须同时给出。要取前 n 个成员，请写 start=0, num=n。",
         )),
-        _ => arguments.find_map(|((name, default), value)| {
-            refusal(heap, method, module.name(*name), default.is_some(), heap.plain(*value))
-        }),
+        _ => arguments
+            .find_map(|((name, default), value)| refusal(heap, method, module.name(*name), default.is_some(), *value)),
     };
     refusal.map_or(Ok(()), |message| Err(heap.unmodelled(message)))
 }
 
-fn refusal(heap: &Heap, method: &str, parameter: &str, is_optional: bool, value: Value) -> Option<Text> {
+/// The arguments as the server gets them: without their marks, and with each TTL rounded down to its unit, as by redis-py.
+pub fn encoded(module: &Module, heap: &mut Heap, function: &Function, mut values: Values) -> Outcome<Values> {
+    for ((name, _), value) in function.bound_parameters().zip(&mut values) {
+        let unit = match (module.name(function.name), module.name(*name)) {
+            (_, "px") | ("pexpire", "time") => 1_000,
+            (_, "ex" | "time") => 1_000_000,
+            (_, "mapping") if heap.kind(*value) == Some(Kind::Dict) => {
+                let items = heap.contents(*value).iter().map(|item| item.unmarked()).collect();
+                *value = heap.object(Kind::Dict, items)?;
+                continue;
+            }
+            _ => 1,
+        };
+
+        *value = value.unmarked();
+        if let Value::Duration(micros) = value
+            && *micros != UNKNOWN_MICROS
+            && *micros % unit != 0
+        {
+            *micros -= *micros % unit;
+            heap.record_duration(micros.unsigned_abs());
+        }
+    }
+    Ok(values)
+}
+
+fn refusal(heap: &Heap, method: &str, parameter: &str, is_optional: bool, given: Value) -> Option<Text> {
+    let value = heap.plain(given);
+    let is_score = |value: &Value| matches!(value, Value::Score(_));
     match (parameter, value) {
         ("min" | "max", _) => score(heap, value, true),
+        _ if is_score(&given) => Some(FLOAT),
+        ("mapping", _) if heap.contents(value).iter().step_by(if method == "zadd" { 2 } else { 1 }).any(is_score) => {
+            Some(FLOAT)
+        }
         (_, Value::None) if !is_optional => Some(none(method)),
         ("ex" | "px" | "time", Value::Bool(_)) => Some(say!(
             "In {method}(), this argument is the TTL “{parameter}”, as in redis-py. Pass a switch by name, as in nx=True.",
@@ -82,18 +120,20 @@ fn none(method: &str) -> Text {
 
 /// Only the bound of a range can be infinite, or exclusive.
 fn score(heap: &Heap, value: Value, is_bound: bool) -> Option<Text> {
-    let is_modelled = match value {
-        Value::Int(_) | Value::Time(_) | Value::Duration(_) => true,
-        Value::Str(text) if is_bound => {
+    match value {
+        Value::Int(number) => return inexact_score(number),
+        Value::Time(_) | Value::Duration(_) => return None,
+        Value::Str(text) => {
             let text = heap.text(text);
-            let number = text.strip_prefix('(').unwrap_or(text);
-            matches!(number, "-inf" | "+inf" | "inf") || number.parse::<i64>().is_ok()
+            let text = text.strip_prefix('(').filter(|_| is_bound).unwrap_or(text);
+            if is_bound && matches!(text, "-inf" | "+inf" | "inf") {
+                return None;
+            }
+            if let Ok(number) = text.strip_suffix(".0").unwrap_or(text).parse() {
+                return inexact_score(number);
+            }
         }
-        Value::Str(text) => heap.text(text).parse::<i64>().is_ok(),
-        _ => false,
-    };
-    if is_modelled {
-        return None;
+        _ => {}
     }
 
     let shown = heap.shown(value);

@@ -86,7 +86,8 @@ impl Turn<'_> {
 
         let call = (waits && callees != 0).then(|| self.process.next_call());
         for callee in members(callees) {
-            let arguments = heap.pack(&self.bind(heap, callee, method, &arguments, line)?, Destination::Message)?;
+            let arguments = self.bind(heap, callee, method, &arguments, line)?;
+            let arguments = heap.pack(&arguments, Destination::Message)?;
             self.send(heap, callee, Message { method, body: Body::Request { call, arguments, line } })?;
         }
 
@@ -127,7 +128,7 @@ impl Turn<'_> {
     /// One value for each parameter of a method. It binds at the caller, so that a mistake is reported on its line.
     pub(super) fn bind(
         &self,
-        heap: &Heap,
+        heap: &mut Heap,
         callee: u8,
         method: Symbol,
         arguments: &Arguments,
@@ -160,7 +161,7 @@ impl Turn<'_> {
             }
             Ok(values) if is_redis => {
                 redis::check(module, heap, function, &values)?;
-                Ok(values.into_iter().map(Value::unmarked).collect())
+                redis::encoded(module, heap, function, values)
             }
             bound => bound,
         }

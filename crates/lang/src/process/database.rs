@@ -5,7 +5,7 @@ use super::turn::{Turn, between_tasks};
 use super::{Call, Task, TimerKind, Wait};
 use crate::bytecode::Symbol;
 use crate::database::preemption::{self, Preemption};
-use crate::database::{self, Request, response};
+use crate::database::{self, Dialect, Request, response};
 use crate::error::{Location, Result};
 use crate::limits;
 use crate::runtime::exception::Outcome;
@@ -13,7 +13,8 @@ use crate::runtime::heap::Heap;
 use crate::runtime::machine::Machine;
 use crate::runtime::value::Value;
 use faultline_database::{
-    CommittedChange, Database, Datum, Effects, Encoding, Engine, Error, Event, Output, Query, Session, Statement,
+    Action, CommittedChange, Database, Datum, Effects, Encoding, Engine, Error, Event, Output, Query, Session,
+    Statement,
 };
 use faultline_sim::choice::ChoiceKind;
 use faultline_text::say;
@@ -197,6 +198,7 @@ impl Turn<'_> {
 
         if let Statement::Query(query) = &mut statement {
             heap.line = line;
+            choose_case(heap, self.dialect().ignores_case, database, query);
             order_rows(heap, database, session, query);
         }
 
@@ -230,7 +232,10 @@ impl Turn<'_> {
             if let Event::Finished(_, statement, result) = event {
                 self.cancel_timer();
                 let result = match result.clone() {
-                    Ok(output) => self.result(&mut machine.heap, statement, output),
+                    Ok(output) => {
+                        let output = self.counted(&machine.heap, events[..position].last(), statement, output);
+                        self.result(&mut machine.heap, statement, output)
+                    }
                     Err(error) => Err(response::exception(&mut machine.heap, database.schema(), statement, error)),
                 };
                 self.finish(machine, task, result.map_err(|exception| (exception, Location::default())))?;
@@ -244,6 +249,21 @@ impl Turn<'_> {
         Ok(())
     }
 
+    fn dialect(&self) -> Dialect {
+        self.system.nodes[usize::from(self.process.me)].dialect
+    }
+
+    /// Chooses whether an update counts the rows that it has not changed. `previous` is the event before its end.
+    fn counted(&self, heap: &Heap, previous: Option<&Event>, statement: &Statement, output: Output) -> Output {
+        if let (Some(Event::Unchanged { rows, .. }), Output::Count(matched)) = (previous, &output)
+            && matches!(statement, Statement::Query(query) if matches!(query.action, Action::Update(_)))
+            && self.dialect().counts_changed_rows.unwrap_or_else(|| heap.choose(ChoiceKind::RowCount, 2) == 1)
+        {
+            return Output::Count(matched.saturating_sub(*rows));
+        }
+        output
+    }
+
     /// What the current task's method returns.
     fn result(&mut self, heap: &mut Heap, statement: &Statement, output: Output) -> Outcome<Value> {
         if matches!(statement, Statement::Ping) {
@@ -251,6 +271,16 @@ impl Turn<'_> {
             return Ok(self.fields[SEQUENCE]);
         }
         response::value(heap, self.system.module.name(self.process.tasks[self.current].method), output)
+    }
+}
+
+/// Chooses whether a query's strings equal those that differ only in case, if it meets any.
+fn choose_case(heap: &Heap, ignores_case: Option<bool>, database: &Database, query: &mut Arc<Query>) {
+    if ignores_case != Some(false)
+        && let Some(respelt) = database.respelt(query)
+        && ignores_case.unwrap_or_else(|| heap.choose(ChoiceKind::LetterCase, 2) == 1)
+    {
+        *query = Arc::new(respelt);
     }
 }
 

@@ -81,6 +81,19 @@ impl Message {
         self
     }
 
+    /// See [`Packed::for_digest`].
+    #[must_use]
+    pub fn for_digest(&self) -> Message {
+        let mut message = self.clone();
+        if let Body::Request { arguments: packed, .. }
+        | Body::Response { value: packed, .. }
+        | Body::Failure { message: packed, .. } = &mut message.body
+        {
+            *packed = packed.for_digest();
+        }
+        message
+    }
+
     /// Reports all that affects the receiver, except the text of a misuse: the receiver stops with an error whatever it
     /// says.
     pub fn identify(&self, identity: &mut dyn Identity) {
@@ -132,7 +145,7 @@ impl System {
                 let parameters = self.parameters_of(message, to);
                 let values = heap.unpack(arguments);
 
-                let is_bare = |value| match value {
+                let is_bare = |value: Value| match value.unmarked() {
                     Value::Str(text) => text.length == 1 || self.is_unique_id(heap.text(text)),
                     Value::None | Value::Bool(_) | Value::Int(_) | Value::Duration(_) | Value::Time(_) => true,
                     _ => false,

@@ -72,7 +72,8 @@ impl Turn<'_> {
             MULTI | "pipeline" => {}
             name => {
                 // The command keeps its arguments as they are now.
-                let values = heap.pack(&self.bind(heap, redis, method, &arguments, line)?, Destination::Message)?;
+                let values = self.bind(heap, redis, method, &arguments, line)?;
+                let values = heap.pack(&values, Destination::Message)?;
                 let values = heap.unpack(&values);
                 let command = [heap.string(name)?].into_iter().chain(values).collect();
                 let command = heap.object(Kind::Tuple, command)?;

@@ -22,7 +22,7 @@ impl Heap<'_> {
             .or(keyword("start", &["enumerate", "sum"]));
 
         let (least, most) = match name {
-            "len" | "abs" | "repr" | "stored" | "sorted" | "reversed" | "min" | "max" => (1, 1),
+            "len" | "abs" | "repr" | "stored" | "as_score" | "sorted" | "reversed" | "min" | "max" => (1, 1),
             "ms" | "seconds" | "minutes" | "hours" | "days" | AS_SECONDS => (1, 1),
             "replace" => return self.replaced(module, arguments).map(Some),
             "str" | "int" | "bool" | "list" | "tuple" | "set" => (0, 1),
@@ -40,22 +40,27 @@ impl Heap<'_> {
         };
         Ok(Some(match name {
             "len" => self.length(first)?,
-            "abs" if matches!(first, Value::Int(..0) | Value::Duration(..0)) => self.unary(Unary::Minus, first)?,
+            "abs" if matches!(first.unmarked(), Value::Int(..0) | Value::Duration(..0)) => {
+                self.unary(Unary::Minus, first)?
+            }
             "abs" if matches!(first.unmarked(), Value::Duration(_)) => first.unmarked(),
-            "abs" => Value::Int(self.int(first)?),
+            "abs" => self.unary(Unary::Plus, first)?,
             "str" | "repr" => self.formatted(first, name == "repr")?,
             "int" => self.parsed(first.or(Value::Int(0)))?,
             "bool" => Value::Bool(self.tested(first)?),
             "stored" => self.marked(first)?,
+            "as_score" => self.as_score(first)?,
             "list" => collection(self, Kind::List)?,
             "tuple" => collection(self, Kind::Tuple)?,
             "set" => collection(self, Kind::Set)?,
-            AS_SECONDS if first.int().is_none() => first,
+            AS_SECONDS if self.type_name(first) != "int" && first.int().is_none() => first,
             "ms" | "seconds" | "minutes" | "hours" | "days" | AS_SECONDS => {
-                self.binary(Binary::Multiply, Value::Int(self.int(first)?), Value::Duration(unit_micros(name)))?
+                let count = if first.is_huge() { first } else { Value::Int(self.int(first)?) };
+                self.binary(Binary::Multiply, count, Value::Duration(unit_micros(name)))?
             }
             "isinstance" => {
                 let class = self.owned(second)?;
+                self.check_type_test(first, &class)?;
                 let actual = self.type_name(first);
                 let is_base = class == self.type_name(self.plain(first)) || (class == "int" && actual == "bool");
                 Value::Bool(class == actual || is_base)
@@ -99,8 +104,8 @@ impl Heap<'_> {
     }
 
     fn length(&self, value: Value) -> Outcome<Value> {
-        let length = match value {
-            Value::Str(_) => self.owned(value)?.chars().count() as u64,
+        let length = match (value, self.numeral(value)) {
+            (Value::Str(_), _) | (_, Some(_)) => self.owned(value)?.chars().count() as u64,
             _ => self.count(value).ok_or_else(|| self.expected("list, tuple, set, dict, str", value))?,
         };
         length.try_into().map(Value::Int).map_err(|_| overflow())
@@ -162,7 +167,7 @@ impl Heap<'_> {
 
     pub(super) fn sort(&mut self, list: Value, keys: Value, reverse: Value) -> Outcome<()> {
         let items = self.contents(list);
-        *self.items_mut(list)? = self.sorted(items, self.keys(items, keys)?, self.truth(reverse))?;
+        *self.items_mut(list)? = self.sorted(items, self.keys(items, keys)?, self.tested(reverse)?)?;
         Ok(())
     }
 

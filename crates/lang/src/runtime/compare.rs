@@ -42,6 +42,10 @@ impl Heap<'_> {
 
     pub fn equal(&self, left: Value, right: Value, depth: usize) -> Outcome<bool> {
         self.spend(1)?;
+        if let Some(is_equal) = self.numeral_equality(left, right)? {
+            return Ok(is_equal);
+        }
+
         let left = self.plain(left);
         let right = self.plain(right);
         if let Some(is_equal) = self.guess_equality(left, right) {
@@ -52,7 +56,7 @@ impl Heap<'_> {
         self.use_number(left);
         self.use_number(right);
         if left == right {
-            return Ok(true);
+            return left.bounded().map(|_| true);
         }
 
         if let (Value::Str(one), Value::Str(other)) = (left, right) {
@@ -61,7 +65,6 @@ impl Heap<'_> {
         }
 
         let (Some((kind, ours)), Some((other_kind, theirs))) = (self.items(left), self.items(right)) else {
-            self.check_spelling(left, right)?;
             return Ok(left.int().is_some() && left.int() == right.int());
         };
         self.check_depth(depth)?;
@@ -73,6 +76,10 @@ impl Heap<'_> {
         }
         if kind != other_kind || ours.len() != theirs.len() || matches!(kind, Kind::Exception(_)) {
             return Ok(false);
+        }
+
+        if kind == Kind::Set && (self.has_numeral(left) || self.has_numeral(right)) {
+            return self.is_subset(left, right);
         }
 
         // Dicts are equal in any order. Sets are sorted, so they compare by position, as sequences do.
@@ -103,7 +110,10 @@ impl Heap<'_> {
             return Ok(ours.len().cmp(&theirs.len()));
         }
 
-        if let Some(order) = self.guess_order(left, right) {
+        if left.is_huge() || right.is_huge() {
+            return self.huge_order(left, right);
+        }
+        if let Some(order) = self.numeral_order(left, right)?.or_else(|| self.guess_order(left, right)) {
             return Ok(order);
         }
 
@@ -169,7 +179,7 @@ impl Heap<'_> {
     pub fn check_hashable(&self, value: Value, depth: usize) -> Outcome<()> {
         self.spend(1)?;
         self.check_depth(depth)?;
-        match self.items(value) {
+        match self.items(value.bounded()?) {
             Some((Kind::Tuple | Kind::Record { is_frozen: true, .. }, items)) => {
                 items.iter().try_for_each(|item| self.check_hashable(*item, depth + 1))
             }
@@ -208,7 +218,12 @@ impl Heap<'_> {
         self.check_hashable(element, 0)?;
         let items = self.contents(set);
         if self.is_redis_client {
-            items.iter().try_for_each(|item| self.check_spelling(*item, element))?;
+            // A numeral and its string sort apart.
+            for (index, item) in items.iter().enumerate() {
+                if self.spells(*item, element) && self.equal(*item, element, 0)? {
+                    return Ok((index, true));
+                }
+            }
         }
         let index = partition_point(items.len(), &|index| Ok(self.key_order(items[index], element)?.is_lt()))?;
         Ok((index, index < items.len() && self.equal(items[index], element, 0)?))
@@ -219,6 +234,7 @@ impl Heap<'_> {
     }
 
     pub fn contains(&mut self, container: Value, wanted: Value) -> Outcome<bool> {
+        let container = self.spelt(container)?;
         match (container, self.items(container)) {
             (Value::Str(_), _) => Ok(self.owned(container)?.contains(&self.owned(wanted)?)),
             (_, Some((Kind::Dict, _))) => Ok(self.find_key(container, wanted)?.is_some()),
@@ -260,8 +276,8 @@ fn rank(value: Value) -> (u8, i64) {
         Value::Time(micros) => (3, micros),
         Value::Str(_) => (4, 0),
         Value::Node(node) => (5, node.into()),
-        Value::Stored(_) => rank(value.unmarked()),
-        Value::Object(_) | Value::Transaction { .. } => (OBJECT, 0),
+        Value::Numeral(_) | Value::Score(_) | Value::Stored(_) => rank(value.unmarked()),
+        Value::Object(_) | Value::Transaction { .. } | Value::Huge { .. } => (OBJECT, 0),
         Value::Member { class, index } => (OBJECT + 1, u16::from_le_bytes([index, class]).into()),
     }
 }

@@ -1,6 +1,7 @@
 //! Exceptions that a program can catch, and errors that it cannot.
 
 use super::heap::Heap;
+use super::operators::OVERFLOW;
 use super::value::{Kind, Value};
 use crate::error::{Error, Location};
 use faultline_text::{Text, say};
@@ -144,6 +145,10 @@ impl Heap<'_> {
     /// The error for an exception that nothing has caught.
     pub fn uncaught(&self, exception: Exception, at: Location) -> Box<Error> {
         let value = match exception {
+            // Packing a node's state has no place of its own.
+            Exception::Fatal(message) if at == Location::default() && *message == OVERFLOW => {
+                return Error::new(self.overflowed_at, *message);
+            }
             Exception::Mistake(message) | Exception::Fatal(message) => return Error::new(at, *message),
             Exception::Raised(value) => value,
         };

@@ -2,6 +2,7 @@
 
 use super::exception::{ExceptionKind, Outcome};
 use super::heap::Heap;
+use super::operators::overflow;
 use super::types::Mixin;
 use super::value::{Kind, Value};
 use crate::limits;
@@ -115,9 +116,14 @@ impl Formatter<'_> {
                     _ => self.text += &format!("{class}.{member}"),
                 }
             }
+            Value::Huge { .. } => return Err(overflow()),
             Value::Transaction { .. } => self.text += "transaction",
             Value::Object(_) => self.object(value, style, depth)?,
-            Value::Stored(_) => self.value(value.unmarked(), style, depth)?,
+            Value::Numeral(number) if heap.is_redis_client && style == Style::Repr => self.quoted(&number.to_string()),
+            Value::Score(number) if heap.is_redis_client && matches!(style, Style::Str | Style::Repr) => {
+                self.text += &format!("{number}.0");
+            }
+            Value::Numeral(_) | Value::Score(_) | Value::Stored(_) => self.value(value.unmarked(), style, depth)?,
         }
         Ok(())
     }

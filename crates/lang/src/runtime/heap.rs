@@ -2,7 +2,9 @@
 
 use super::choice::Choices;
 use super::exception::{Exception, Outcome};
+use super::operators::overflow;
 use super::value::{Kind, Object, Slice, Store, Value};
+use crate::error::Location;
 use crate::limits;
 use faultline_database::{Guesses, UNKNOWN_MICROS};
 use faultline_text::{Text, say};
@@ -36,6 +38,8 @@ pub struct Heap<'a> {
     pub has_used_epoch: Cell<bool>,
     /// The line of the latest statement.
     pub line: u16,
+    /// Where the latest [huge value](super::huge) arose.
+    pub(super) overflowed_at: Location,
     pub used_time: Cell<Option<UsedTime>>,
     /// The largest magnitude of an integer that has been computed with, compared, stored or sent.
     pub largest_number: Cell<u64>,
@@ -76,6 +80,7 @@ impl<'a> Heap<'a> {
             durations: Vec::new(),
             has_used_epoch: Cell::new(false),
             line: 0,
+            overflowed_at: Location::default(),
             used_time: Cell::new(None),
             largest_number: Cell::new(0),
             guesses: None,
@@ -101,7 +106,7 @@ impl<'a> Heap<'a> {
 
     #[inline]
     pub fn use_number(&self, value: Value) {
-        if let Value::Int(number) = value {
+        if let Value::Int(number) = value.unmarked() {
             self.largest_number.set(self.largest_number.get().max(number.unsigned_abs()));
         }
     }
@@ -268,7 +273,7 @@ impl<'a> Heap<'a> {
             Value::Unset | Value::None | Value::Stored(_) => false,
             Value::Bool(flag) => flag,
             Value::Duration(UNKNOWN_MICROS) => self.guess(),
-            Value::Int(number) | Value::Duration(number) => number != 0,
+            Value::Int(number) | Value::Numeral(number) | Value::Score(number) | Value::Duration(number) => number != 0,
             Value::Str(slice) => slice.length > 0,
             Value::Member { .. } => self.plain(value) == value || self.truth(self.plain(value)),
             _ => self.count(value) != Some(0),
@@ -277,6 +282,9 @@ impl<'a> Heap<'a> {
 
     /// The error for a value of the wrong type.
     pub fn expected(&self, wanted: &str, value: Value) -> Exception {
+        if value.is_huge() {
+            return overflow();
+        }
         let actual = self.type_name(value);
         let message = say!("Expected {wanted} here, but got {actual}.", "此处应为 {wanted}，实际是 {actual}。");
         Exception::mistake_if(self.is_ordinary(value), message)
@@ -288,6 +296,7 @@ impl<'a> Heap<'a> {
         use Kind::{Dict, List, Record, Set, Tuple};
         match value {
             Value::None | Value::Bool(_) | Value::Int(_) | Value::Str(_) | Value::Node(_) => true,
+            Value::Numeral(_) | Value::Score(_) => true,
             Value::Member { .. } => self.plain(value) == value,
             _ => matches!(self.kind(value), Some(List | Tuple | Set | Dict | Record { .. } | Kind::Exception(_))),
         }
@@ -306,6 +315,9 @@ impl<'a> Heap<'a> {
 
     /// The same, for a caller that only makes it part of another string.
     pub fn passed_on(&self, value: Value) -> Outcome<String> {
+        if let Some(number) = self.numeral(value) {
+            return Ok(number.to_string());
+        }
         let Value::Str(slice) = self.plain(value) else { return Err(self.expected("str", value)) };
         self.spend_on_text(slice.length as usize)?;
         Ok(self.text(slice).to_owned())

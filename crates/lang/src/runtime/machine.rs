@@ -8,6 +8,7 @@ use super::value::{Kind, Value};
 use super::{logging, methods};
 use crate::bytecode::{Class, Instruction, Module, Op, Symbol};
 use crate::error::Location;
+use crate::evidence::sightings::{SIGHTS_MAX, Sight, Site as SightSite};
 use crate::probe::ComparisonProbe;
 use crate::tracing::Site;
 use faultline_text::say;
@@ -66,6 +67,8 @@ pub struct Machine<'a> {
     pub globals: Cow<'a, [Value]>,
     /// One for each of [`Module::comparisons`]. The top level has none.
     pub probes: &'a [ComparisonProbe],
+    /// Only a property's are kept.
+    pub(crate) sights: Option<Vec<Sight>>,
 }
 
 impl Machine<'_> {
@@ -184,6 +187,7 @@ impl Machine<'_> {
                         if let Some(probe) = self.probes.get(usize::from(probe)) {
                             probe.observe(heap, comparison, left, right);
                         }
+                        note(&mut self.sights, SightSite::Compare(comparison, probe), [left, right]);
                         Value::Bool(heap.compare(comparison, left, right)?)
                     }
                     Op::Format(is_repr) => {
@@ -201,6 +205,9 @@ impl Machine<'_> {
             },
         };
 
+        if result.is_huge() && !matches!(instruction.op, Op::Load(_)) {
+            self.heap.overflowed_at = instruction.at;
+        }
         thread.stack.push(result);
         Ok(true)
     }
@@ -229,7 +236,7 @@ impl<'a> Machine<'a> {
             }
             Op::Pop => drop(thread.pop()),
             Op::Store(local) => thread.stack[base + usize::from(local)] = thread.pop(),
-            Op::StoreGlobal(global) => self.globals.to_mut()[usize::from(global)] = thread.pop(),
+            Op::StoreGlobal(global) => self.globals.to_mut()[usize::from(global)] = thread.pop().bounded()?,
             Op::Bury(depth) => {
                 let from = thread.stack.len() - 1 - usize::from(depth);
                 thread.stack[from..].rotate_right(1);
@@ -291,7 +298,12 @@ impl<'a> Machine<'a> {
                 let name = module.name(name);
                 let mut arguments = arguments(thread, site);
                 match heap.builtin(module, name, &mut arguments)? {
-                    Some(result) => thread.stack.push(result),
+                    Some(result) => {
+                        if result.is_huge() {
+                            heap.overflowed_at = thread.location(module);
+                        }
+                        thread.stack.push(result);
+                    }
                     None => return Ok(Some(Trap::Builtin(name, arguments))),
                 }
             }
@@ -301,7 +313,7 @@ impl<'a> Machine<'a> {
             }
             _ => {
                 return Ok(Some(match op {
-                    Op::SetField(name) => Trap::SetField(node(heap, thread.pop())?, name, thread.pop()),
+                    Op::SetField(name) => Trap::SetField(node(heap, thread.pop())?, name, thread.pop().bounded()?),
                     Op::Construct(class, is_group, site) => {
                         let fields = &module.classes[usize::from(class)].fields;
                         let initial = fields.iter().map(|field| self.globals[usize::from(field.initial)]).collect();
@@ -387,7 +399,10 @@ impl<'a> Machine<'a> {
             return Ok(Some(Trap::Call { receiver, method, arguments, line: thread.location(module).line }));
         }
 
-        thread.stack.push(heap.method(module, heap.plain(receiver), name, arguments)?);
+        if let ("get", Some(key), Some(_)) = (name, arguments.positional.first(), &self.sights) {
+            note(&mut self.sights, SightSite::Get(thread.location(module)), [*key, receiver]);
+        }
+        thread.stack.push(heap.method(module, receiver, name, arguments)?);
         Ok(None)
     }
 
@@ -413,6 +428,13 @@ impl<'a> Machine<'a> {
             }
         }
         Ok(())
+    }
+}
+
+#[inline]
+fn note(sights: &mut Option<Vec<Sight>>, site: SightSite, operands: [Value; 2]) {
+    if let Some(sights) = sights.as_mut().filter(|sights| sights.len() < SIGHTS_MAX) {
+        sights.push(Sight { site, operands });
     }
 }
 

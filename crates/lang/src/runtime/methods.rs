@@ -36,6 +36,7 @@ pub fn names(of: Option<&str>) -> impl Iterator<Item = &'static str> {
 
 impl Heap<'_> {
     pub fn method(&mut self, module: &Module, receiver: Value, name: &str, mut arguments: Arguments) -> Outcome<Value> {
+        let receiver = self.spelt(receiver).map(|receiver| self.plain(receiver))?;
         let class = self.type_name(receiver);
         let Some((_, bounds)) = signatures(Some(class)).find(|(own, _)| *own == name) else {
             let known: Vec<&str> = names(Some(class)).collect();
@@ -92,8 +93,6 @@ impl Heap<'_> {
         match class {
             "None" | "list" | "tuple" => true,
             "dict" => !matches!(name, "popitem" | "fromkeys"),
-            // With redis-py, a number from Redis is a string.
-            "int" if self.is_redis_client => false,
             // Of these only the methods of other types are known to be missing.
             "set" | "str" | "int" | "bool" => names(None).any(|other| other == name),
             _ => matches!(self.kind(owner), Some(Kind::Record { .. })),

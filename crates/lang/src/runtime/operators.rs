@@ -2,34 +2,37 @@
 
 use super::exception::{Exception, ExceptionKind, Outcome};
 use super::heap::Heap;
+use super::huge;
 use super::value::{Kind, Value};
 use crate::bytecode::{Binary, Unary};
 use faultline_text::{Text, say};
 
+pub(super) const OVERFLOW: Text =
+    Text::new("The result does not fit in 64 bits. Use smaller numbers.", "结果超出 64 位整数的范围。请使用更小的数。");
+
 pub fn overflow() -> Exception {
-    Exception::fatal(say!(
-        "The result does not fit in 64 bits. Use smaller numbers.",
-        "结果超出 64 位整数的范围。请使用更小的数。"
-    ))
+    Exception::fatal(OVERFLOW)
 }
 
 impl Heap<'_> {
     pub fn unary(&self, operator: Unary, value: Value) -> Outcome<Value> {
-        Ok(match (operator, value.unmarked()) {
+        let result = match (operator, value.unmarked()) {
             (Unary::Not, _) => Value::Bool(!self.tested(value)?),
             (Unary::Minus, Value::Duration(_)) if value.is_unknown() => value,
             (Unary::Minus, Value::Duration(micros)) => Value::Duration(micros.checked_neg().ok_or_else(overflow)?),
             (Unary::Minus, _) => Value::Int(self.int(value)?.checked_neg().ok_or_else(overflow)?),
             (Unary::Plus, _) => Value::Int(self.int(value)?),
             (Unary::Invert, _) => Value::Int(!self.int(value)?),
-        })
+        };
+        self.score_if_any(&[value], result)
     }
 
     pub fn binary(&mut self, operator: Binary, left: Value, right: Value) -> Outcome<Value> {
         use Binary::*;
         use Value::{Bool, Duration, Int, Str, Time};
 
-        let [left, right] = [left, right].map(Value::unmarked);
+        let marked = if self.is_redis_client { self.numeral_operands(operator, left, right)? } else { [left, right] };
+        let [left, right] = marked.map(Value::unmarked);
         if (left.is_unknown() || right.is_unknown())
             && let Some(result) = self.unknown_result(operator, left, right)
         {
@@ -37,10 +40,13 @@ impl Heap<'_> {
         }
 
         if let (Modulo, template @ Str(_)) = (operator, self.plain(left)) {
-            return self.interpolated(template, right);
+            return self.interpolated(template, marked[1]);
         }
 
         let mut operands = [self.plain(left), self.plain(right)];
+        if left.is_huge() || right.is_huge() {
+            return huge::result(operator, operands[0], operands[1]);
+        }
         if matches!((operator, left), (Divide | Modulo, Time(_)) | (Subtract, Duration(_))) {
             operands = self.since_epoch(operands);
         }
@@ -68,12 +74,14 @@ impl Heap<'_> {
             _ => return self.combined(operator, left, right),
         };
 
-        let result = self.arithmetic(operator, one, other).map(wrap)?;
+        let Some(result) = self.arithmetic(operator, one, other)?.map(wrap) else {
+            return huge::result(operator, left, right);
+        };
         // A difference is usually an elapsed time, which follows from the run's faults instead of bounding them.
         if let (Duration(micros), Add | Multiply | Divide) = (result, operator) {
             self.record_duration(micros.unsigned_abs());
         }
-        Ok(result)
+        self.score_if_any(&marked, result)
     }
 
     /// `+=` and its kin, which change a list, a set or a dict in place.
@@ -89,10 +97,11 @@ impl Heap<'_> {
         Ok(left)
     }
 
-    fn arithmetic(&mut self, operator: Binary, one: i64, other: i64) -> Outcome<i64> {
+    /// `None` if it overflows.
+    fn arithmetic(&mut self, operator: Binary, one: i64, other: i64) -> Outcome<Option<i64>> {
         // Python rounds a quotient down, so a remainder has the sign of the divisor.
         let is_rounded = || one.wrapping_rem(other) != 0 && (one < 0) != (other < 0);
-        let result = match operator {
+        Ok(match operator {
             Binary::Divide | Binary::Modulo if other == 0 => {
                 return Err(self.raise_text(ExceptionKind::ZeroDivisionError, "division by zero"));
             }
@@ -113,8 +122,7 @@ impl Heap<'_> {
             Binary::Xor => Some(one ^ other),
             Binary::ShiftLeft => (other < 64).then(|| one << other).filter(|shifted| shifted >> other == one),
             Binary::ShiftRight => Some(one >> other.min(63)),
-        };
-        result.ok_or_else(overflow)
+        })
     }
 
     fn repeated(&mut self, sequence: Value, times: i64) -> Outcome<Value> {
@@ -197,9 +205,7 @@ impl Heap<'_> {
 
         // Python sorts sets by inclusion.
         let are_ordinary = self.is_ordinary(left) && self.is_ordinary(right) && types != ["set"; 2];
-        // With redis-py, a number from Redis is a string.
-        let may_be_strings = self.is_redis_client && types.contains(&"int") && types.contains(&"str");
-        let python_raises = (are_ordinary && !may_be_strings) || types.contains(&"None");
+        let python_raises = are_ordinary || types.contains(&"None");
 
         let [left, right] = types;
         let message = match operator {

@@ -10,6 +10,7 @@
 
 use super::exception::{ExceptionKind, Outcome};
 use super::heap::Heap;
+use super::operators::overflow;
 use super::value::{Kind, Object, Slice, Value, Zero};
 use faultline_text::Text;
 use std::sync::Arc;
@@ -35,9 +36,12 @@ mod tag {
     pub const SHARED: u8 = 9;
     pub const CONSTANT: u8 = 10;
     pub const MEMBER: u8 = 11;
-    /// These two have the mark of a value from Redis. The number after the second is the empty container's tag.
+    /// These four have the mark of a value from Redis. The first two are false: the number after the first is 0 for the numeral 0
+    /// or else a `Zero`, and that after the second is the empty container's tag.
     pub const STORED: u8 = 12;
     pub const STORED_EMPTY: u8 = 13;
+    pub const NUMERAL: u8 = 14;
+    pub const SCORE: u8 = 15;
     /// Plus the index in `KINDS`.
     pub const OBJECT: u8 = 16;
     /// Plus the exception's kind.
@@ -159,6 +163,10 @@ impl<'a> Packer<'a> {
                 self.tagged(tag::TRANSACTION, u64::from(number) << 8 | u64::from(database))
             }
             Value::Object(index) => self.object(index, depth)?,
+            Value::Huge { .. } => return Err(overflow()),
+            Value::Numeral(0) => self.tagged(tag::STORED, 0),
+            Value::Numeral(number) => self.tagged(tag::NUMERAL, zigzag(number)),
+            Value::Score(number) => self.tagged(tag::SCORE, zigzag(number)),
             Value::Stored(zero) => self.tagged(tag::STORED, zero as u64),
         }
 
@@ -185,7 +193,7 @@ impl<'a> Packer<'a> {
             self.containers.push(index);
         }
 
-        if heap.is_marked(Value::Object(index)) {
+        if heap.is_stored_false(Value::Object(index)) {
             self.tagged(tag::STORED_EMPTY, kind.tag().into());
             return Ok(());
         }
@@ -293,7 +301,11 @@ impl<'a> Unpacker<'a> {
                 heap.own.text += str::from_utf8(self.take(number as usize)).unwrap_or_default();
                 return Value::Str(Slice { start, length: number as u32 });
             }
-            tag::STORED => return Value::Stored([Zero::Int, Zero::Bool, Zero::Duration][number as usize]),
+            tag::NUMERAL => return Value::Numeral(signed),
+            tag::SCORE => return Value::Score(signed),
+            tag::STORED => {
+                return [Value::Numeral(0), Value::Stored(Zero::Bool), Value::Stored(Zero::Duration)][number as usize];
+            }
             tag::STORED_EMPTY => Kind::of_tag(number as u8),
             _ => Kind::of_tag(tag),
         };
@@ -309,6 +321,25 @@ impl<'a> Unpacker<'a> {
         }
         heap.own.objects[own].items = (0..length).map(|_| self.value(heap)).collect();
         object
+    }
+}
+
+impl Packed {
+    /// One list of values as a run's digest has it: with plain integers for those that are marked by a tag of their own.
+    #[must_use]
+    pub fn for_digest(&self) -> Packed {
+        let mut bytes = self.bytes.to_vec();
+        let mut reader = Unpacker::new(self);
+        reader.number();
+        while !reader.bytes.is_empty() {
+            let position = bytes.len() - reader.bytes.len();
+            match reader.head() {
+                (tag::NUMERAL | tag::SCORE, _) => bytes[position] = tag::INT,
+                (tag::STR, length) => drop(reader.take(length as usize)),
+                _ => {}
+            }
+        }
+        Packed { bytes: bytes.into(), times: self.times.clone() }
     }
 }
 

@@ -30,6 +30,7 @@ impl Heap<'_> {
 
     /// Prepares a value for [`Heap::element`]: a string becomes a list of its characters, and a set gets an order.
     pub fn iterable(&mut self, value: Value) -> Outcome<Value> {
+        let value = self.spelt(value)?;
         match (value, self.kind(value)) {
             (Value::Str(_), _) => {
                 let text = self.owned(value)?;
@@ -181,6 +182,7 @@ impl Heap<'_> {
     }
 
     pub fn index(&mut self, container: Value, index: Value) -> Outcome<Value> {
+        let container = self.spelt(container)?;
         match (container, self.kind(container)) {
             (_, Some(Kind::Dict)) => self.key_index(container, index).map(|index| self.contents(container)[index + 1]),
             (Value::Str(_), _) | (_, Some(Kind::List | Kind::Tuple | Kind::Group | Kind::Range)) => {
@@ -219,6 +221,7 @@ impl Heap<'_> {
     }
 
     pub fn slice(&mut self, sequence: Value, [start, stop, step]: [Value; 3]) -> Outcome<Value> {
+        let sequence = self.spelt(sequence)?;
         let kind = self.kind(sequence);
         if !kind.map_or(matches!(sequence, Value::Str(_)), Kind::is_sequence) {
             return Err(self.expected("list, tuple, str", sequence));

@@ -186,14 +186,15 @@ impl<'a> Heap<'a> {
         match value {
             Value::Unset | Value::None => "None",
             Value::Bool(_) => "bool",
-            Value::Int(_) => "int",
-            Value::Duration(_) => "duration",
+            Value::Int(_) | Value::Huge { is_duration: false } => "int",
+            Value::Duration(_) | Value::Huge { is_duration: true } => "duration",
             Value::Time(_) => "time",
             Value::Str(_) => "str",
             Value::Node(_) => "Node",
             Value::Member { class, .. } => &self.class(class).name,
             Value::Transaction { .. } => "transaction",
-            Value::Stored(_) => self.type_name(value.unmarked()),
+            Value::Numeral(_) if self.is_redis_client => "str",
+            Value::Numeral(_) | Value::Score(_) | Value::Stored(_) => self.type_name(value.unmarked()),
             Value::Object(_) => self.kind(value).map_or("", |kind| self.kind_name(kind)),
         }
     }

@@ -26,14 +26,19 @@ pub enum Value {
         number: u32,
     },
     Object(u32),
-    /// A false value that Redis has [stored](super::stored).
+    /// These three come [from Redis](super::stored): an integer that it has stored, a score, and another false value.
+    Numeral(i64),
+    Score(i64),
     Stored(Zero),
+    /// A [positive number or duration](super::huge) beyond 64 bits.
+    Huge {
+        is_duration: bool,
+    },
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Zero {
-    Int,
-    Bool,
+    Bool = 1,
     Duration,
 }
 

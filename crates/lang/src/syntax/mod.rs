@@ -7,6 +7,7 @@ pub mod lexer;
 pub mod parser;
 pub mod pasted;
 mod recovery;
+mod spelling;
 mod string;
 pub mod walk;
 

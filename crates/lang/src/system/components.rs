@@ -5,6 +5,7 @@ use crate::bytecode::Module;
 use crate::error::Result;
 use crate::library::Component;
 use crate::limits;
+use crate::runtime::exception::Outcome;
 use crate::runtime::heap::Heap;
 use crate::runtime::pack::{Destination, Packed};
 use crate::runtime::value::{Kind, Slice, Value};
@@ -89,6 +90,19 @@ fn redis(module: &Module, heap: &Heap, nodes: &mut [NodeSpec], values: &mut [Vec
 }
 
 impl System {
+    /// If the node is a Redis: removes the keys that have a TTL from these fields of it.
+    pub(crate) fn expire_all(&self, heap: &mut Heap, node: u8, fields: &mut [Value]) -> Outcome<()> {
+        if self.component(node) != Some(Component::Redis) {
+            return Ok(());
+        }
+
+        for key in heap.collect(fields[EXPIRES])? {
+            heap.remove_index(fields[DATA], key)?;
+        }
+        fields[EXPIRES] = heap.object(Kind::Dict, Vec::new())?;
+        Ok(())
+    }
+
     /// A Redis's keys that have a TTL, each with the reading of its clock at which it expires.
     pub fn expiries(&self, node: u8, snapshot: Snapshot) -> Vec<(String, i64)> {
         let mut heap = self.heap(0);

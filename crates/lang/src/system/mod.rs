@@ -79,9 +79,10 @@ pub struct NodeSpec {
     pub syncs_in_background: bool,
     /// If it is a `Database`.
     pub schema: Option<Arc<Schema>>,
+    pub(crate) dialect: crate::database::Dialect,
     /// Where it is created.
     pub at: Location,
-    class: usize,
+    pub(crate) class: usize,
     /// The nodes that the same `many(…)` has created, or only itself.
     pub group: Range<u8>,
     initial: Packed,
@@ -122,8 +123,8 @@ impl System {
 
     pub(crate) fn unchecked(module: Arc<Module>, arguments: &[Argument]) -> Result<System> {
         let heap = Heap::new(&module.strings, &[], limits::STEPS);
-        let mut machine =
-            Machine { module: &module, heap, globals: vec![Value::Unset; module.globals.len()].into(), probes: &[] };
+        let globals = vec![Value::Unset; module.globals.len()].into();
+        let mut machine = Machine { module: &module, heap, globals, probes: &[], sights: None };
         let mut thread = Thread::default();
         let mut top_level = TopLevel::new(&module, arguments);
         let entered = machine.enter(&mut thread, module.functions.len() as u16 - 1, None, &[]);
@@ -234,6 +235,7 @@ impl System {
             heap: self.heap(run_steps),
             globals: Cow::Borrowed(&self.globals),
             probes: &self.probes.comparisons,
+            sights: None,
         }
     }
 
@@ -298,6 +300,11 @@ impl System {
                 values
             }
         }
+    }
+
+    /// A node's fields after a crash, if it has written nothing to its disk.
+    pub(crate) fn reset_fields(&self, heap: &mut Heap, node: u8) -> Vec<Value> {
+        heap.unpack(&self.nodes[usize::from(node)].after_crash)
     }
 
     /// The fields that pictures show, each with its value.

@@ -101,6 +101,7 @@ impl<'a> TopLevel<'a> {
 
         let is_database = *component == Some(Component::Database);
         let schema = is_database.then(|| database::schema(module, heap, (&fields, &values), &settings)).transpose()?;
+        let dialect = schema.as_ref().map(|it| database::dialect(module, heap, it.engine, &settings)).transpose()?;
 
         let group = first as u8..first as u8 + count as u8;
         for _ in group.clone() {
@@ -116,6 +117,7 @@ impl<'a> TopLevel<'a> {
                 initial: Packed::default(),
                 after_crash: Packed::default(),
                 schema: schema.clone(),
+                dialect: dialect.unwrap_or_default(),
                 syncs_in_background: false,
             });
             self.values.push(values.clone());

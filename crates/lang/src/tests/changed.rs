@@ -1,4 +1,4 @@
-//! Which lines of a program of version 1 get a notice.
+//! Which lines of an older program get a notice.
 
 use super::with_main;
 use crate::{VERSION, changed_lines, errors, upgraded};
@@ -42,6 +42,25 @@ fn a_changed_call_has_the_step_that_restores_its_meaning() {
         assert_notice(&with_main(body, NODES), 4, expected);
     }
     assert_notice(&with_main("for n in range(2):\n  self.sent += [n]\n  b.exists(n, wait=False)", NODES), 6, "move it");
+}
+
+#[test]
+fn a_program_of_version_2_has_the_later_notices() {
+    for (body, expected) in [
+        ("if redis.get('stock') == 0: pass", Some("int(…)")),
+        ("new = redis.get('a')\nif new > self.out: pass", Some("int(…)")),
+        ("for id, n in redis.hgetall('k').items(): self.out = n * 2", Some("int(…)")),
+        ("while page := redis.zpopmin('k'): self.out = f'{page[0][1]}'", Some("int(score)")),
+        ("redis.set('k', 1, ex=ms(1500))", Some("whole seconds")),
+        ("redis.expire('k', lease)\nlease = ms(500)", Some("whole seconds")),
+        ("if redis.get('k') is None or redis.get('k') == 'paid' or int(redis.get('k') or 0) == 0: pass", None),
+        ("self.out = (redis.get('k') or 0) + 1, redis.get('k') > 0, redis.pttl('k')", None),
+        ("redis.set('k', 1, ex=seconds(1)), redis.set('k', 1, px=ms(5)), redis.expire('k', 5)", None),
+    ] {
+        let notices = changed_lines(&with_main(body, NODES), 2);
+        assert_eq!(notices.len(), expected.iter().len(), "{body}");
+        assert!(notices.iter().zip(expected).all(|((line, it), step)| *line == 4 && it.en.contains(step)), "{body}");
+    }
 }
 
 #[test]

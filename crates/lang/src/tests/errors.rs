@@ -147,7 +147,7 @@ fn mistakes_that_show_in_a_run() {
         ("try:\n    x = [][0]\nfinally:\n    pass", "5:19 IndexError"),
         ("try:\n    x = 1 + 'a'\nexcept Exception:\n    pass", "5:19 “+” does not apply to int and str."),
         ("x = self.out + 1", "4:22 “+” does not apply to None and int. Check for None first."),
-        ("x = 2 ** 63", "4:15 The result does not fit in 64 bits."),
+        ("x = 2 ** 63 - 1", "4:21 The result does not fit in 64 bits."),
         ("x += 1", "4:9 “x” has no value yet."),
         ("x = {'n': 1}.n", "4:22 A dict has no fields."),
         ("x = {[1]: 2}", "4:14 A list cannot be a key"),

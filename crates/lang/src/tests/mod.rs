@@ -1,6 +1,7 @@
 //! Tests of the language, without the simulator.
 
 mod autonomous;
+mod backoff;
 mod changed;
 mod components;
 mod database;
@@ -9,9 +10,11 @@ mod first_drafts;
 mod identity;
 mod lints;
 mod mutations;
+mod mysql_choices;
 mod network;
 mod python;
 mod redis;
+mod redis_values;
 mod relational;
 mod tasks;
 mod unmodelled;

@@ -182,11 +182,11 @@ fn a_use_that_means_the_same_for_a_string_is_accepted() {
         ("int(value) if value else 0, 0 if not value else int(value)", "(0, 0)"),
         ("value and int(value) > 0, not value or int(value) <= 0", "(False, True)"),
         (
-            "value is None, value == 0, value < 1, -value, [5][value], f'{value}', {0: 'a'}[value], value in {0}",
-            "(False, True, True, 0, 5, '0', 'a', True)",
+            "value is None, value == '0', value == 1, value < 1, -value, [5][value], f'{value}', {'0': 'a'}[value]",
+            "(False, True, False, True, 0, 5, '0', 'a')",
         ),
         (
-            "bool(int(value)), bool(value + 0), isinstance(value, int), redis.get('no') is False",
+            "bool(int(value)), bool(value + 0), isinstance(value, str), redis.get('no') is False",
             "(False, False, True, True)",
         ),
         (
@@ -212,23 +212,57 @@ fn a_use_that_means_the_same_for_a_string_is_accepted() {
 }
 
 #[test]
-fn a_number_that_is_used_as_a_string_is_an_input_error() {
+fn a_stored_number_is_its_string() {
     for (expression, expected) in [
-        ("'order:' + redis.get('one')", "str(…)"),
-        ("redis.get('one').isdigit()", "isdigit"),
-        ("redis.get('text').decode()", "decode"),
+        ("'order:' + one, one.isdigit(), len(one), repr(one), one < 'a'", "('order:1', True, 1, \"'1'\", True)"),
+        (
+            "one == '1', one == 'done', '0' in redis.smembers('s'), redis.get('text') in redis.lrange('l')",
+            "(True, False, True, True)",
+        ),
+        ("one + 1, one > 0, one - one, list(range(one)), seconds(one), sum([one, one])", "(2, True, 0, [0], 1s, 2)"),
+        ("int(one) == 1, 0 in [int(x) for x in redis.smembers('s')], 7 == '7'", "(True, True, False)"),
     ] {
-        assert!(refusal(&format!("self.out = {expression}")).contains(expected), "{expression}");
+        assert_eq!(result(&format!("one = redis.get('one')\nself.out = {expression}")), expected, "{expression}");
     }
 }
 
 #[test]
-fn a_number_that_is_compared_with_its_string_is_an_input_error() {
-    for test in ["redis.get('one') == '1'", "'0' in redis.smembers('s')", "'0' not in redis.lrange('l', 0, -1)"] {
-        assert!(refusal(&format!("self.out = {test}")).contains("Convert what you read from Redis"), "{test}");
+fn a_use_that_differs_for_the_string_gives_its_rewrite() {
+    for (expression, expected) in [
+        ("redis.get('zero') == 0", "int(value) == 0"),
+        ("0 in redis.smembers('s')", "[int(x) for x in values]"),
+        ("redis.hset('jobs', 2, 'cancelled'), redis.hgetall('jobs').get(2)", "str(2)"),
+        ("one > redis.get('zero')", "int(a) > int(b)"),
+        ("sorted([one, one])", "key=int"),
+        ("one + one", "int(a) + int(b)"),
+        ("2 * one", "int(value) * 2"),
+        ("isinstance(one, int)", "isdigit"),
+        ("one.decode()", "decode"),
+        ("redis.zadd('k', {'m': 2 ** 53 + 1})", "beyond 2 ** 53"),
+        ("redis.zrangebyscore('k', f'({2 ** 60}')", "beyond 2 ** 53"),
+        ("redis.zscore('z', 0) + 2 ** 60", "beyond 2 ** 53"),
+        ("redis.sadd('k', redis.zscore('z', 0))", "int(score)"),
+    ] {
+        let message = refusal(&format!("one = redis.get('one')\nself.out = {expression}"));
+        assert!(message.contains(expected), "{expression}: {message}");
     }
-    let rewrites = "redis.sadd('t', str(7))\nself.out = int(redis.get('one')) == 1, \
-                    0 in [int(x) for x in redis.smembers('s')], str(7) in redis.smembers('t')";
-    assert_eq!(result(rewrites), "(True, True, True)");
-    assert_eq!(result("self.out = redis.get('one') == 'done', str(redis.get('one')) == '1'"), "(False, True)");
+}
+
+#[test]
+fn a_score_is_a_float_that_can_bound_the_next_page() {
+    let body = "redis.zadd('k', {'a': 1, 'b': 2})\nscore = redis.zscore('k', 'a')\nself.out = [f'{score + 1}' == '2.0', score == 1]
+self.out += [redis.zrangebyscore('k', bound) for bound in (f'({score}', f'({int(score)}', score + 1)]";
+    assert_eq!(result(body), "[True, True, ['b'], ['b'], ['b']]");
+}
+
+#[test]
+fn a_ttl_is_rounded_down_to_its_unit() {
+    for (calls, expected) in [
+        ("set('k', 1, ex=ms(1900)).pttl('k')", "[True, 1000]"),
+        ("setex('k', ms(1900), 1).pttl('k')", "[True, 1000]"),
+        ("set('k', 1, px=ms(1900)).pexpire('k', ms(500)).pttl('k')", "[True, True, 500]"),
+        ("set('k', 1).expire('k', ms(500)).exists('k')", "[True, True, 0]"),
+    ] {
+        assert_eq!(result(&format!("self.out = redis.pipeline().{calls}.execute()")), expected, "{calls}");
+    }
 }

@@ -220,7 +220,7 @@ fn a_rule_of_the_language_is_an_input_error() {
         "me = self\nme.fresh = 1",
         "me = self\nx = me.other",
         "redis.get(1, timeout=None)",
-        "try:\n    x = 2 ** 64\nexcept Exception:\n    pass",
+        "try:\n    self.out = 2 ** 64\nexcept Exception:\n    pass",
         "try:\n    try:\n        x = None + 1\n    finally:\n        pass\nexcept:\n    pass",
     ] {
         assert_eq!(outcome_of(&with_main(body, rest)), Outcome::InputError, "{body}");

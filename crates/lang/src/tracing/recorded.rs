@@ -94,7 +94,8 @@ impl Copier<'_> {
             Value::Str(slice) => Recorded::Text(faultline_text::id::without_ranks(self.heap.text(slice))),
             Value::Member { .. } => Recorded::Text(self.heap.shown(value)),
             Value::Object(_) => self.object(value)?,
-            Value::Stored(_) => self.value(value.unmarked())?,
+            Value::Huge { .. } => Recorded::Text("…".to_owned()),
+            Value::Numeral(_) | Value::Score(_) | Value::Stored(_) => self.value(value.unmarked())?,
             Value::Unset | Value::Transaction { .. } => return None,
         })
     }

@@ -96,7 +96,7 @@ pub(crate) fn sentence(node: &ProgramNode, name: &dyn Fn(u8) -> Text) -> Option<
         | Event::Resumed(_)
         | Event::Overtakes(..)
         | Event::Generated(..)
-        | Event::Unchanged(_)
+        | Event::Unchanged { .. }
         | Event::Purged(_) => None,
     };
     lasting(events).filter_map(clause).take(CLAUSES_MAX).reduce(|all, next| say!("{all}; {next}", "{all:#}；{next:#}"))

@@ -67,7 +67,7 @@ pub fn warnings(scenario: &Scenario, is_searched: bool) -> Vec<Warning> {
     warnings
 }
 
-/// The warnings about the liveness properties that a crash has satisfied by erasing their evidence. They rest on the runs of a
+/// The warnings about the properties that a crash has satisfied by erasing their evidence. They rest on the runs of a
 /// finished search, which may also have crashed nodes that the assumptions spare.
 pub fn erased_evidence(scenario: &Scenario) -> Vec<Warning> {
     if scenario.own_source().is_none() {

@@ -230,6 +230,11 @@ impl Checker {
         self.statistics.end.is_some()
     }
 
+    /// Whether the design depends on clock readings, which its paths then only approximate.
+    pub(crate) fn reads_clock(&self) -> bool {
+        self.model.seen.reads_clock
+    }
+
     /// Whether the states that wait to be expanded are becoming fewer. Most of the search is then behind it.
     pub(crate) fn is_converging(&self) -> bool {
         self.level.queue.len() * 10 < self.level.longest_queue * 9
@@ -603,7 +608,10 @@ impl Checker {
         // The first path is the shortest.
         result.path = match found {
             Some(_) => None,
-            None => result.path.take().or_else(|| Some(path::described(&script?, &self.model.space))),
+            None => result
+                .path
+                .take()
+                .or_else(|| Some(path::described(&script?, &self.model.space, self.properties[index]))),
         };
         self.open[index] = found.is_none() && result.failed_replays < REPLAYS_MAX;
         result.counterexample = found;

@@ -111,10 +111,11 @@ impl Observer {
                 fields_hash(visibility)
             });
             // The key has all that a program's monitors read: the observed fields of every node, their own state, and what
-            // a step has replaced while a liveness property is pending.
+            // a crash has replaced, or any step while a liveness property is pending.
             let is_down = ProgramNode::of(&*step.0.node).is_some_and(|node| node.process.memory().is_none());
             let replaced = fields_hash(std::mem::replace(&mut before, step.1));
-            let change = [if monitors.pending == 0 { 0 } else { replaced }, u64::from(is_down) << scene.node.0];
+            let change =
+                [if monitors.pending == 0 && !is_down { 0 } else { replaced }, u64::from(is_down) << scene.node.0];
             let key = hash_of(fields.chain(change).chain([monitors.identity]));
             *monitors = self.memo.get(&key).cloned().unwrap_or_else(|| {
                 let evaluated = self.evaluate(monitors, scene, std::slice::from_ref(step));

@@ -2,8 +2,12 @@
 
 use super::replay::{Cue, Script};
 use super::space::Space;
+use faultline_check::Property;
+use faultline_lang::{Body, limits};
+use faultline_program::{Item, ProgramNode};
 use faultline_scenario::words::Words;
 use faultline_sim::fault::{Fault, InjectionPoint};
+use faultline_sim::name::MessageName;
 use faultline_sim::schedule::Scheduled;
 use faultline_text::{Text, say};
 
@@ -11,7 +15,7 @@ use faultline_text::{Text, say};
 const STEPS_MAX: usize = 60;
 
 /// Its numbered steps. A fault that interrupts a handler or affects a message has no step of its own, and comes first.
-pub(super) fn described(script: &Script, space: &Space) -> Vec<Text> {
+pub(super) fn described(script: &Script, space: &Space, property: &Property) -> Vec<Text> {
     let words = Words::new(space.scenario.protocol, &space.topology);
     let mut steps = Vec::new();
     for (index, fault) in script.faults.iter().enumerate() {
@@ -21,12 +25,23 @@ pub(super) fn described(script: &Script, space: &Space) -> Vec<Text> {
     }
     for cue in &script.cues {
         match *cue {
+            // A fault that interrupts a write names it.
+            Cue::Event(Scheduled::Syncs(_)) if space.is_program() => {}
+            Cue::Event(event @ Scheduled::Arrives(message)) => {
+                let delivery = happening(event, &words, space);
+                steps.push(match contents(script, message) {
+                    Some(contents) => say!("{delivery}: {contents}", "{}：{}", delivery.zh, contents.zh),
+                    None => delivery,
+                });
+            }
             Cue::Event(event) => steps.push(happening(event, &words, space)),
             Cue::Begin(index, _) => steps.push(beginning(&script.faults[index], &words, space)),
             Cue::End(index, _) => steps.extend(ending(&script.faults[index], space)),
             Cue::Start(_) | Cue::Blocked(_) | Cue::Instant => {}
         }
     }
+
+    steps.extend(outcome(script, space, property));
 
     let omitted = STEPS_MAX / 2..steps.len().saturating_sub(STEPS_MAX / 2);
     let mut numbered = Vec::new();
@@ -39,6 +54,33 @@ pub(super) fn described(script: &Script, space: &Space) -> Vec<Text> {
         }
     }
     numbered
+}
+
+/// The values in a program's message, and the line of a request.
+fn contents(script: &Script, name: MessageName) -> Option<Text> {
+    let (_, payload) = script.payloads.iter().find(|(own, _)| *own == name)?;
+    let message = Item::message(&**payload)?;
+    let system = ProgramNode::of(&**script.nodes.first()?)?.system();
+    let values = system.content(message, name.to.0);
+    match message.body {
+        Body::Request { line: line @ 1.., .. } => {
+            let method = system.module.name(message.method);
+            Some(say!("{method}({values}) from line {line}", "第 {line} 行的 {method}({values})"))
+        }
+        _ => (!values.is_empty()).then(|| say!("{values}", "{values}")),
+    }
+}
+
+/// Why a program's property is false where the path ends.
+fn outcome(script: &Script, space: &Space, property: &Property) -> Option<Text> {
+    let nodes: Vec<&ProgramNode> = script.nodes.iter().map(|node| ProgramNode::of(&**node)).collect::<Option<_>>()?;
+    let system = nodes.first()?.system();
+    let declared = &space.scenario.protocol.properties()[..system.module.properties.len()];
+    let index = declared.iter().position(|it| it.id == property.id)?;
+
+    let snapshot = |node| nodes[usize::from(node)].snapshot();
+    let why = system.evaluate(index, &snapshot, &mut { limits::STEPS }).err()?.why;
+    Some(say!("Now {why}", "此时{}", why.zh))
 }
 
 fn happening(event: Scheduled, words: &Words, space: &Space) -> Text {

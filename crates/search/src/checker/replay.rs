@@ -23,10 +23,13 @@ use faultline_scenario::window::plain;
 use faultline_sim::choice::{ChoiceKind, LATE_START, Tally, USUAL_LATENESS};
 use faultline_sim::fault::{Fault, InjectionPoint};
 use faultline_sim::name::{Anchor, LocalName, MessageName};
+use faultline_sim::node::Node;
+use faultline_sim::payload::Payload;
 use faultline_sim::role::Effect;
 use faultline_sim::schedule::Scheduled;
 use faultline_sim::time::{Instant, Span};
 use faultline_sim::trace::NodeId;
+use std::sync::Arc;
 
 /// A fault ends this far into the range of instants that the path allows, if the range is wide enough. In microseconds.
 const SLACK_MICROS: i64 = 400_000;
@@ -50,6 +53,10 @@ pub(super) struct Script {
     pub undelivered: Vec<MessageName>,
     /// Each power loss of a node that syncs in the background, with how many of its records survive, synced or not.
     pub surviving: Vec<(usize, u16)>,
+    /// What the delivered messages carry.
+    pub payloads: Vec<(MessageName, Arc<dyn Payload>)>,
+    /// The nodes when the path ends.
+    pub nodes: Vec<Arc<dyn Node>>,
 }
 
 /// Faults are named by their index in the script.
@@ -224,7 +231,8 @@ impl<'a> ScriptWriter<'a> {
         }
 
         let undelivered = self.state.network.flights.iter().map(|flight| flight.name(&self.model.tables)).collect();
-        Some(Script { undelivered, ..self.script })
+        let nodes = self.state.locals.iter().map(|local| self.model.tables.local(*local).local.node.clone()).collect();
+        Some(Script { undelivered, nodes, ..self.script })
     }
 
     /// The index of its fault.
@@ -340,7 +348,7 @@ impl<'a> ScriptWriter<'a> {
     fn cue(&mut self, step: Move) -> Option<()> {
         let Model { space, tables, .. } = &*self.model;
         let state = &self.state;
-        let Script { cues, faults, .. } = &mut self.script;
+        let Script { cues, faults, payloads, .. } = &mut self.script;
         let name = |message: InFlight| state.network.flight(message).name(tables);
         let arrives = |message| Cue::Event(Scheduled::Arrives(name(message)));
 
@@ -362,6 +370,7 @@ impl<'a> ScriptWriter<'a> {
                 let ended = self.copies.iter().filter(|(copied, _)| is_copy && *copied == name(message));
                 cues.extend(ended.map(|(_, index)| Cue::End(*index, Span::ZERO)));
                 cues.push(arrives(message));
+                payloads.push((name(message), tables.message(state.network.flight(message).message).payload.clone()));
             }
             Move::Apply(Action::Sync(node), _) => cues.push(Cue::Event(Scheduled::Syncs(node))),
             Move::Apply(Action::Notice { node, peer } | Action::Expire(Deadline::Disconnect { node, peer }), _) => {

@@ -1,9 +1,11 @@
 //! The default search's verdicts in their short form.
 
+use super::findings::Finding;
 use super::report::{ExplainedCounterexample, Status};
+use super::rows::is_untried;
 use super::search::Search;
 use crate::brief::{Brief, NextStep};
-use crate::checker::End;
+use crate::checker::{Checker, End};
 use crate::request::LONGER_FACTOR;
 use crate::verdicts::{Row, Verdict, Verdicts};
 use faultline_check::PropertyKind;
@@ -20,8 +22,12 @@ const NEEDS_DUPLICATE: Text = Text::new(
     "该反例需要消息重复。如果每次调用最多送达一次（例如单个 HTTP 请求），请写 assume(duplicates=False)。",
 );
 const HAS_PATH: Text = Text::new(
-    "It may be a real bug. Check whether your system can take the steps of that path.",
-    "这可能是真实的 bug。请对照详情中的路径，检查你的系统是否可能按该顺序执行。",
+    "No timing was found for the order of that path. It may be a real bug: check whether your system can take its steps.",
+    "没有找到能产生该路径顺序的时序。这可能是真实的 bug：请对照详情中的路径，检查你的系统是否可能按该顺序执行。",
+);
+const HAS_TIMED_PATH: Text = Text::new(
+    "That path depends on clock readings, such as two that are equal. It may be a real bug: check whether your system can take its steps.",
+    "该路径依赖时钟读数，例如两次读数相等。这可能是真实的 bug：请对照详情中的路径，检查你的系统是否可能按该顺序执行。",
 );
 
 impl Search {
@@ -45,13 +51,18 @@ impl Search {
 
         let cause = (!is_own_run).then(|| self.cause(found));
         let scope = cause.into_iter().chain(self.other_properties(verdicts, &run.property)).collect();
-        let next = self.needs_duplicated_call(found).then_some(NextStep::Change(NEEDS_DUPLICATE));
+        let exceeding = self.finding(found).filter(|it| it.exceeds_default).and_then(|it| it.counterexample.as_ref());
+        let advice = exceeding.map(|found| self.setup.default_advice(found));
+        let next = advice.or(self.needs_duplicated_call(found).then_some(NEEDS_DUPLICATE)).map(NextStep::Change);
         Brief { scope, next, ..Brief::new(Verdict::Violated, result) }
     }
 
-    fn added_faults(&self, ExplainedCounterexample { run, .. }: &ExplainedCounterexample) -> &[Fault] {
-        let mut all = self.findings.0.iter().filter_map(|finding| finding.counterexample.as_ref());
-        all.find(|found| found.property.id == run.property).map_or(&[], |found| &found.added)
+    fn finding(&self, ExplainedCounterexample { run, .. }: &ExplainedCounterexample) -> Option<&Finding> {
+        self.findings.0.iter().find(|it| it.counterexample.as_ref().is_some_and(|it| it.property.id == run.property))
+    }
+
+    fn added_faults(&self, found: &ExplainedCounterexample) -> &[Fault] {
+        self.finding(found).and_then(|finding| finding.counterexample.as_ref()).map_or(&[], |found| &found.added)
     }
 
     /// A `Queue` does deliver twice, so only the calls of a program's own nodes count.
@@ -66,9 +77,13 @@ impl Search {
 
     fn cause(&self, found: &ExplainedCounterexample) -> Text {
         let ExplainedCounterexample { faults, run, .. } = found;
-        let added = self.added_faults(found);
+        let finding = self.finding(found);
+        let amounts = finding.and_then(|finding| finding.counterexample.as_ref()).map(|it| self.setup.amounts(it));
+        let (count, actions) = amounts.unwrap_or_default();
+        let actions = if self.setup.is_program() { actions } else { 0 };
         // Any more only choose the order of events.
-        let count = self.setup.space.count(added).min(self.setup.space.budget.in_all());
+        let has_more = finding.is_some_and(|finding| finding.exceeds_default);
+        let count = if has_more { count } else { count.min(self.setup.space.budget.in_all()) };
         let described = faults.iter().cloned().reduce(|all, next| say!("{all}; {next}", "{all:#}；{next:#}"));
 
         match described {
@@ -80,12 +95,19 @@ impl Search {
             Some(described) if faults.len() <= FAULTS_DESCRIBED_MAX && count == 0 => {
                 say!("It needs no fault: {described}.", "不需要故障：{described:#}。")
             }
+            Some(_) if count == 0 && actions > 1 => {
+                say!("It needs no fault, only {actions} actions.", "不需要故障，只需要 {actions} 个动作。")
+            }
             Some(_) if count == 0 => Text::new(
                 "It needs no fault, only one particular order of events.",
                 "不需要故障，只需要特定的事件顺序。",
             ),
             Some(described) if faults.len() <= FAULTS_DESCRIBED_MAX => {
                 say!("Injected: {described}.", "注入的故障：{described:#}。")
+            }
+            Some(_) if actions > 0 => {
+                let amounts = [counted(count.into(), "fault"), counted(actions.into(), "action")].join(" and ");
+                say!("It takes {amounts}.", "它需要 {count} 个故障和 {actions} 个动作。")
             }
             Some(_) => {
                 let faults = counted(count.into(), "fault");
@@ -120,12 +142,19 @@ impl Search {
             return refusal(&error, verdicts);
         }
 
+        // A search that has only run out of budget still says how far it has got.
+        let mut unchecked = verdicts.rows.iter().filter(|row| row.verdict == Verdict::NotChecked);
+        let lacks_only_budget =
+            verdict == Verdict::NotChecked && self.has_untried_single_faults() && unchecked.all(is_untried);
+        let progress = if lacks_only_budget { Verdict::NoViolationFound } else { verdict };
+
         let worst = verdicts.rows.iter().find(|row| row.verdict == verdict).map(|row| (&row.title, &row.detail));
         let result = match (verdict, worst, &self.tally.untriggered) {
             (Verdict::Violated, Some((title, _)), _) => {
                 say!("No run reaches “{title}”.", "没有任何运行能达到“{title:#}”。")
             }
             (.., Some(warning)) => warning.clone(),
+            _ if lacks_only_budget => Text::new("Not checked: the budget ran out.", "未检查：预算已用完。"),
             (Verdict::NotChecked, Some((title, detail)), _) => {
                 say!("Incomplete: “{title}” was {detail}.", "搜索未完成：“{title:#}”{detail:#}。")
             }
@@ -150,14 +179,28 @@ impl Search {
             ),
         };
 
-        let extent = match verdict {
+        let extent = match progress {
             Verdict::Verified => self.proof_scope(verdicts),
             Verdict::NoViolationFound => Some(self.search_scope(verdicts)),
             Verdict::NotChecked | Verdict::Violated => None,
         };
-        let scope = extent.into_iter().chain(self.first_beyond()).collect();
+        let evidence = if verdict == Verdict::Verified { self.brief_evidence(verdicts) } else { None };
+        let extent = extent.map(|extent| self.with_races(extent));
+        let scope = extent.into_iter().chain(self.first_beyond()).chain(evidence).collect();
         let path = self.unreproduced_path().filter(|_| verdict == Verdict::NotChecked);
-        Brief { scope, next: self.next_step(verdict, verdicts), path, ..Brief::new(verdict, result) }
+        Brief { scope, next: self.next_step(progress, verdicts), path, ..Brief::new(verdict, result) }
+    }
+
+    /// Authors do not think of a few milliseconds of jitter as a fault.
+    fn with_races(&self, extent: Text) -> Text {
+        if !self.setup.is_users_search || self.setup.space.budget.in_all() > 0 {
+            return extent;
+        }
+        say!(
+            "{extent} faults=0 also excludes races in which a message is late.",
+            "{}faults=0 也排除了由消息延迟引起的竞争。",
+            extent.zh
+        )
     }
 
     fn proof_scope(&self, verdicts: &Verdicts) -> Option<Text> {
@@ -203,10 +246,14 @@ impl Search {
 
     /// What is proved, and then what was only tried.
     fn search_scope(&self, verdicts: &Verdicts) -> Text {
+        let narrow = self.narrow_result();
         let proved = match (verdicts.rows.first(), self.least_verified(verdicts)) {
             _ if self.lacks_only_liveness(verdicts) => {
-                self.proof_scope(verdicts).map_or(Text::NONE, |scope| say!("{scope} ", "{}", scope.zh))
+                let liveness = narrow.map(|result| say!("Liveness: {result}", "活性：{}", result.zh));
+                let sentences = self.proof_scope(verdicts).into_iter().chain(liveness);
+                sentences.fold(Text::NONE, |all, next| say!("{all}{next} ", "{}{}", all.zh, next.zh))
             }
+            _ if narrow.is_some() => narrow.map_or(Text::NONE, |result| say!("{result} ", "{}", result.zh)),
             (Some(Row { verdict: Verdict::Verified, title, any_faults, verified_faults: Some(faults), .. }), _) => {
                 let faults = proved_faults(*any_faults, *faults);
                 let limits = self.limits(&verdicts.rows[..1], |_| true);
@@ -256,8 +303,10 @@ impl Search {
         let longer = self.can_go_further().then_some(NextStep::SearchLonger);
         match verdict {
             Verdict::NotChecked => {
-                let path = self.unreproduced_path().map(|_| HAS_PATH);
-                path.or_else(|| self.suspect_run(verdicts)).or_else(|| self.event_limit_advice()).map(NextStep::Change)
+                let reads_clock = self.checker.as_ref().is_some_and(Checker::reads_clock);
+                let path = self.unreproduced_path().map(|_| if reads_clock { HAS_TIMED_PATH } else { HAS_PATH });
+                let advice = path.or_else(|| self.suspect_run(verdicts)).or_else(|| self.event_limit_advice());
+                advice.or_else(|| self.short_counter_advice()).map(NextStep::Change)
             }
             Verdict::NoViolationFound if self.status != Status::Complete && self.needs_only_budget() => longer,
             Verdict::NoViolationFound => self.why_no_proof(verdicts, longer),

@@ -4,8 +4,8 @@
 use super::execution::{Execution, Setup};
 use super::search::Search;
 use crate::checker::{self, Exclusion};
+use faultline_program::System;
 use faultline_program::preemption::is_database;
-use faultline_program::{ProgramNode, System};
 use faultline_sim::network::NodeSet;
 use faultline_sim::trace::{NodeId, StepKind};
 use faultline_text::{Text, say};
@@ -89,7 +89,7 @@ impl Exceptions<'_> {
 
 impl Exposure {
     pub fn of(setup: &Setup, base: &Execution) -> Exposure {
-        let takes_locks = setup.has_database() && system(setup).is_some_and(System::may_take_database_locks);
+        let takes_locks = setup.has_database() && setup.system().is_some_and(System::may_take_database_locks);
         let mut exposure = Exposure { takes_locks, ..Exposure::default() };
         exposure.learn(setup, base);
         exposure
@@ -120,16 +120,12 @@ impl Exposure {
     /// Whether two statements can race with this many faults. After a fault, even one task's next statement can meet its
     /// late one. Without any, they must come from two nodes, or from one with several tasks.
     fn has_races(&self, setup: &Setup, faults: u8) -> bool {
-        let Some(system) = system(setup).filter(|_| self.takes_locks) else { return false };
+        let Some(system) = setup.system().filter(|_| self.takes_locks) else { return false };
         let mut clients = setup.injector.nodes().filter(|node| self.database_clients >> node.0 & 1 == 1);
         faults > 0
             || self.database_clients.count_ones() > 1
             || clients.any(|NodeId(client)| !system.has_only_main(client))
     }
-}
-
-fn system(setup: &Setup) -> Option<&System> {
-    Some(ProgramNode::of(&*setup.topology.nodes.first()?.node)?.system())
 }
 
 impl Search {

@@ -1,6 +1,7 @@
 //! One run of the search, with its monitors.
 
 use super::choices::Occasion;
+use super::defaults::Defaults;
 use super::lasso::History;
 use super::options::Options;
 use super::sites::class_of;
@@ -14,7 +15,7 @@ use crate::watch::{Record, Tape, Watch};
 use crate::{Outage, OutageKind, Request};
 use faultline_check::Property;
 use faultline_check::PropertyKind;
-use faultline_program::ProgramNode;
+use faultline_program::{ProgramNode, System};
 use faultline_scenario::Scenario;
 use faultline_scenario::assumptions::Breach;
 use faultline_scenario::durations::Durations;
@@ -80,6 +81,11 @@ pub(super) struct Setup {
     /// Whether a clock jump can matter: for a program, whether any run so far has read a clock.
     pub reads_clock: bool,
     pub looks_beyond: bool,
+    /// Whether it is of a user's own design, with all the assumed kinds of fault.
+    pub is_users_search: bool,
+    pub defaults: Defaults,
+    /// For each property, whether a crash can erase what it counts. Only runs can tell whether that matters.
+    pub has_tally: Vec<bool>,
     pub plans_single_faults: bool,
     /// Whether the plan has the other [lengths](super::lengths) of single faults.
     pub plans_all_lengths: bool,
@@ -113,7 +119,8 @@ impl Setup {
         }
 
         let protocol = scenario.protocol;
-        Setup {
+        let is_users_search = scenario.own_source().is_some() && !space.is_restricted && !options.is_exercise;
+        let mut setup = Setup {
             injector: Injector::new(protocol, topology.clone()),
             reads_clock: protocol.source().is_none() && protocol.depends_on_clocks(&scenario.values),
             scenario,
@@ -123,10 +130,44 @@ impl Setup {
             space,
             has_chosen_faults,
             looks_beyond: options.looks_beyond,
+            is_users_search,
+            defaults: Defaults::default(),
+            has_tally: Vec::new(),
             plans_single_faults: true,
             plans_all_lengths: protocol.source().is_some(),
             from: request.from.unwrap_or(Instant::START),
+        };
+
+        if is_users_search && faults_max == u8::MAX {
+            setup.defaults = Defaults::of(&setup);
         }
+        let has_tally = |index| {
+            setup.own_system().is_some_and(|it| it.has_tally(setup.position(index), &|node| setup.can_crash(node)))
+        };
+        setup.has_tally = (0..setup.properties.len()).map(has_tally).collect();
+        setup
+    }
+
+    pub fn system(&self) -> Option<&System> {
+        Some(ProgramNode::of(&*self.topology.nodes.first()?.node)?.system())
+    }
+
+    /// The same, unless the program is the catalogue's.
+    pub fn own_system(&self) -> Option<&System> {
+        self.scenario.own_source().and(self.system())
+    }
+
+    /// A property's position among the protocol's, which is that in a program's source.
+    pub fn position(&self, index: usize) -> usize {
+        self.scenario.protocol.properties().iter().take_while(|it| it.id != self.properties[index].id).count()
+    }
+
+    pub fn is_invariant(&self, index: usize) -> bool {
+        self.properties[index].kind == PropertyKind::Always
+    }
+
+    pub fn can_crash(&self, node: u8) -> bool {
+        self.space.budget.in_all() > 0 && !self.space.assumptions.reliable.contains(&NodeId(node))
     }
 
     /// A program reports its durations and clock readings, and its state is small enough to look for cycles in every run.

@@ -5,6 +5,7 @@ use super::planner::Scope;
 use super::reasons::{Excluded, repaired};
 use super::simplification::simplified;
 use crate::Outage;
+use crate::checker::Checker;
 use crate::counterexample::{Found, NUDGES, Trial};
 use crate::downtime::DowntimeLimit;
 use crate::fault_injection::SearchParameters;
@@ -28,6 +29,8 @@ const EXCESS_MAX: u8 = 3;
 pub(super) struct Finding {
     /// Inside the assumptions.
     pub counterexample: Option<Found>,
+    /// Whether it has more faults or actions than a [default](super::defaults) allows.
+    pub exceeds_default: bool,
     /// How long that counterexample's faults must last, or the evidence that its run is stuck.
     pub threshold: Option<Text>,
     /// The search goes on for one inside them, and for one that breaks fewer of them.
@@ -200,6 +203,18 @@ impl Findings {
         true
     }
 
+    /// Takes over what a model checker has found so far.
+    pub fn adopt(&mut self, setup: &Setup, scope: Scope, checker: &Checker) {
+        for (index, conclusion) in checker.results().iter().enumerate() {
+            self.0[index].is_reached |= conclusion.is_reached;
+            if let Some(found) = &conclusion.counterexample
+                && self.0[index].counterexample.is_none()
+            {
+                self.accept(setup, scope, index, found.clone());
+            }
+        }
+    }
+
     /// Records a counterexample from a stage that does not count its faults.
     pub fn note(&mut self, setup: &Setup, scope: Scope, index: usize, found: Found) {
         match self.classify(setup, scope, index, found) {
@@ -226,8 +241,15 @@ impl Findings {
             [Breach::TooManyFaults(_)] => with_assumed_faults(setup, scope, &found),
             _ => None,
         };
-        let Some(inside) = inside else { return Some(Excluded { found, breaches, threshold }) };
-        self.accept(setup, scope, index, inside);
+        let exceeds_default = inside.is_none()
+            && matches!(breaches[..], [Breach::TooManyFaults(_)])
+            && setup.has_only_more_actions(&found);
+        if inside.is_none() && !exceeds_default {
+            return Some(Excluded { found, breaches, threshold });
+        }
+
+        self.accept(setup, scope, index, inside.unwrap_or(found));
+        self.0[index].exceeds_default = exceeds_default;
         None
     }
 

@@ -149,7 +149,7 @@ fn prolonged(found: Found, longest: Span) -> Found {
 }
 
 /// A program remembers that a run has reached one of its limits, and other searches then distrust their results.
-fn own_copy(topology: &Topology) -> Option<Topology> {
+pub(super) fn own_copy(topology: &Topology) -> Option<Topology> {
     let original = &ProgramNode::of(&*topology.nodes.first()?.node)?.instance;
     let system = System::new(original.system.module.clone(), &original.system.arguments).ok()?;
     Some(ProgramNode::moved_to(&Arc::new(original.with_system(system)), topology))

@@ -8,8 +8,10 @@
 //! - A program's plan then tries the other [lengths] of every single fault, before any action or pair.
 //! - The [sampler] draws random faults, and so reaches what the plan prunes.
 //! - [Long runs](long_runs) follow what never repeats a state.
+//! - A user's program is put under [load], because a [default bound](defaults) excuses no violation.
 //! - An [abstraction](any_faults) tries to verify a program's invariants for any number of faults.
-//! - The [model checker](crate::checker) tries to verify the rest for the assumed number.
+//! - The [model checker](crate::checker) tries to verify the rest for the assumed number. If that is slow, a [narrow] proof
+//!   comes first.
 //! - The plan and the sampler run again for [fewer faults](fewer_faults), where those have no proof.
 //! - [Random walks](walks) reach violations that take many faults, such as several elections.
 //! - [Races](races) inside SQL statements come late, because typing cannot reproduce them.
@@ -23,6 +25,8 @@ mod brief;
 mod candidate;
 mod choices;
 mod coverage;
+mod defaults;
+mod evidence;
 mod exceptions;
 mod execution;
 mod fewer_faults;
@@ -30,7 +34,9 @@ mod findings;
 mod frontier;
 mod lasso;
 mod lengths;
+mod load;
 mod long_runs;
+mod narrow;
 mod no_proof;
 mod options;
 mod planner;

@@ -1,11 +1,11 @@
 //! Why a search has no proof, and the change that is most likely to give one.
 
+use super::narrow::Narrower;
 use super::search::Search;
 use crate::brief::NextStep;
 use crate::checker::{Checker, End};
 use crate::request::LONGER_FACTOR;
 use crate::verdicts::Verdicts;
-use faultline_sim::time::Span;
 use faultline_text::{Text, say};
 
 const TOO_LARGE: Text = Text::new(
@@ -35,7 +35,7 @@ impl Search {
 
     /// `None` unless a proof has only run out of room. Every other reason comes with its own advice.
     fn change_for_proof(&self, checker: &Checker, verdicts: &Verdicts) -> Option<Text> {
-        if !self.setup.is_program() {
+        if !self.setup.is_program() || self.narrow_proofs().is_some() {
             return None;
         }
 
@@ -56,7 +56,6 @@ impl Search {
         Some(self.narrower_assumptions(checker, verified.is_some()).unwrap_or(SMALLER_WORKLOAD))
     }
 
-    /// Most states come from overlapping actions, and from the retries that pile up while a fault lasts.
     fn narrower_assumptions(&self, checker: &Checker, is_verified_without_faults: bool) -> Option<Text> {
         let space = &self.setup.space;
         let has_several_actions = space.free_actions > 1;
@@ -64,37 +63,14 @@ impl Search {
             return None;
         }
 
-        let mut arguments = Vec::new();
-        if space.budget.in_all() > 1 {
-            arguments.push("faults=1".to_owned());
-        }
-        if has_several_actions {
-            arguments.push("actions=1".to_owned());
-        }
-
-        let unlimited = arguments.len();
-        let limits = [("max_pause", space.assumptions.pause_max), ("max_delay", space.assumptions.delay_max)];
-        for (name, limit) in limits {
-            if let Some(wait) = checker.shortest_wait()
-                && limit.is_none_or(|limit| limit > wait)
-            {
-                arguments.push(format!("{name}={}", as_code(wait)));
-            }
-        }
-
-        let call = format!("assume({})", arguments.join(", "));
-        match arguments.len() {
-            0 => None,
-            count if count == unlimited => Some(say!("Try {call}.", "可以试试 {call}。")),
-            _ => Some(say!(
+        let Narrower { call, has_limits, .. } = Narrower::of(space, checker.shortest_wait())?;
+        Some(if has_limits {
+            say!(
                 "Try {call}, which leaves out longer pauses and delays.",
                 "可以试试 {call}，但证明不再覆盖更长的停顿和延迟。"
-            )),
-        }
+            )
+        } else {
+            say!("Try {call}.", "可以试试 {call}。")
+        })
     }
-}
-
-fn as_code(span: Span) -> String {
-    let millis = span.as_micros().div_ceil(1_000);
-    if millis.is_multiple_of(1_000) { format!("seconds({})", millis / 1_000) } else { format!("ms({millis})") }
 }

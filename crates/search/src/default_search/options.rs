@@ -12,6 +12,9 @@ pub struct Options {
     pub looks_beyond: bool,
     /// Whether reachability properties are checked even if the request names others.
     pub checks_reachability: bool,
+    /// Whether the program answers an exercise. Its task then sets every bound, and an answer must stay within the
+    /// simulator's limits.
+    pub is_exercise: bool,
     pub checker: Limits,
 }
 
@@ -23,6 +26,6 @@ impl Options {
             memory_bytes_max: request.limits.memory_bytes_max,
         };
         let looks_beyond = request.only.is_none() && request.faults.is_none();
-        Options { looks_beyond, checks_reachability: false, checker }
+        Options { looks_beyond, checks_reachability: false, is_exercise: false, checker }
     }
 }

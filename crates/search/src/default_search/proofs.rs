@@ -23,17 +23,11 @@ impl Search {
         }
 
         checker.advance(CHECKER_SLICE);
-        for (index, conclusion) in checker.results().iter().enumerate() {
-            self.findings.0[index].is_reached |= conclusion.is_reached;
-            if let Some(found) = &conclusion.counterexample
-                && self.findings.0[index].counterexample.is_none()
-            {
-                self.findings.accept(&self.setup, self.planner.scope, index, found.clone());
-            }
-        }
+        self.findings.adopt(&self.setup, self.planner.scope, checker);
         if !self.lacks_proof(1) {
             self.planner.note_single_fault_proof();
         }
+        self.consider_narrow_proof();
     }
 
     /// The checker starts again after the proof for any number of faults, with only the properties that are left.
@@ -61,9 +55,11 @@ impl Search {
         (!proof.is_narrow && !self.findings.0[index].is_refuted()).then_some(proof)
     }
 
-    /// A run that exceeds its bounds can still refute it, so one with bounds counts only once the search is over.
+    /// A run that exceeds its bounds can still refute it, so one with bounds counts only once the search is over. So does one of
+    /// a property that a crash may only deceive.
     pub(super) fn any_faults_proof(&self, index: usize) -> Option<&faultline_abstraction::Proof> {
-        self.provisional_proof(index).filter(|proof| !proof.is_bounded() || self.status != Status::Searching)
+        let is_final = |proof: &faultline_abstraction::Proof| !proof.is_bounded() && !self.setup.has_tally[index];
+        self.provisional_proof(index).filter(|proof| is_final(proof) || self.status != Status::Searching)
     }
 
     /// For each property, whether it is neither settled nor verified for any number of faults.

@@ -175,6 +175,10 @@ impl Search {
             }
         };
 
+        if let Some(result) = self.narrow_result() {
+            return say!("{activity} So far: {result}", "{}初步结果：{}", activity.zh, result.zh);
+        }
+
         let mut own = verdicts.rows.iter().take(self.findings.0.len()).enumerate();
         let proved = own.find_map(|(index, row)| Some((row, Stated::Untimed(self.provisional_proof(index)?))));
         let Some((Row { title, .. }, proof)) = proved.filter(|(row, _)| row.property != NO_ERRORS) else {

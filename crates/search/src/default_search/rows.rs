@@ -1,5 +1,6 @@
 //! The default search's verdicts.
 
+use super::evidence::stopped_short;
 use super::exceptions::Stated;
 use super::execution::Setup;
 use super::findings::Finding;
@@ -19,6 +20,14 @@ use faultline_scenario::program::{NO_ERRORS, warnings};
 use faultline_sim::fault::Fault;
 use faultline_sim::time::Span;
 use faultline_text::{Text, counted, grouped, say};
+
+const UNTRIED: Text =
+    Text::new("the budget ran out before every single fault was tried", "预算用完时还没有试完所有单个故障");
+
+/// Whether that is why a row is not checked. A `@sometimes` property that is not reached yet only lacks budget too.
+pub(super) fn is_untried(row: &Row) -> bool {
+    [UNTRIED, Row::NOT_REACHED].iter().any(|why| row.detail.en.ends_with(&*why.en))
+}
 
 impl Search {
     pub(super) fn current_verdicts(&self) -> Verdicts {
@@ -49,9 +58,8 @@ impl Search {
         if self.status != Status::Found {
             verdicts.left_out.extend(self.truncation());
             verdicts.left_out.extend(self.unexposed_mistakes(&verdicts));
-            verdicts
-                .notes
-                .extend(self.suspect_run(&verdicts).into_iter().chain(self.notes(&verdicts)).collect::<Vec<_>>());
+            let suspect = self.suspect_run(&verdicts).into_iter();
+            verdicts.notes = suspect.chain(self.notes(&verdicts)).chain(self.evidence_notes(&verdicts)).collect();
         }
         verdicts
     }
@@ -64,7 +72,7 @@ impl Search {
 
     fn row(&self, index: usize, property: &Property, finding: &Finding) -> Row {
         if let Some(found) = &finding.counterexample {
-            let threshold = self.reordering(found).or(finding.threshold.clone());
+            let threshold = self.reordering(found, finding.exceeds_default).or(finding.threshold.clone());
             return Row { threshold, ..Row::violated(property, Some(Counterexample::of(found))) };
         }
 
@@ -131,10 +139,23 @@ impl Search {
             return Some(Text::new("one of the run's own faults never triggered", "本次运行自带的故障未被触发"));
         }
 
-        let truncated = self.tally.truncated.as_ref().filter(|runs| runs.faults < 2 && is_unproved(runs.faults));
+        let truncated =
+            self.tally.truncated.as_ref().filter(|runs| !runs.is_bound && runs.faults < 2 && is_unproved(runs.faults));
         let pending = finding.pending_with.filter(|faults| is_unproved(*faults)).map(|_| Row::PENDING);
         let doubt = self.checker.as_ref().and_then(|checker| checker.results()[index].doubt.clone());
-        finding.limit.clone().or_else(|| truncated.map(|runs| runs.limit.clone())).or(pending).or(doubt)
+        let known = finding.limit.clone().or_else(|| truncated.map(|runs| runs.limit.clone())).or(pending).or(doubt);
+        if self.status == Status::Searching {
+            return known;
+        }
+
+        let has_untried = self.has_untried_single_faults() && is_unproved(1) && !finding.is_reached;
+        known.or_else(|| self.short_counter(index).as_ref().map(stopped_short)).or(has_untried.then_some(UNTRIED))
+    }
+
+    /// Whether the budget has ended before a user's program met every single fault.
+    pub(super) fn has_untried_single_faults(&self) -> bool {
+        let has_faults = self.setup.space.budget.in_all() > 0;
+        self.setup.is_users_search && has_faults && !self.planner.has_tried_single_faults() && self.lacks_proof(1)
     }
 
     fn extent(&self, property: &Property, proof: Option<Proof>) -> Text {
@@ -176,7 +197,7 @@ impl Search {
     }
 
     /// A counterexample may force an order of events with entries that look like faults.
-    fn reordering(&self, found: &Found) -> Option<Text> {
+    fn reordering(&self, found: &Found, exceeds_default: bool) -> Option<Text> {
         if found.added.iter().any(is_preemption) {
             return Some(Text::new(
                 "A race inside a statement: the database runs another session while one is preempted. That does not count as a fault.",
@@ -190,7 +211,7 @@ impl Search {
         }
 
         let space = &self.setup.space;
-        let is_forced = space.count(&found.added) > space.budget.in_all()
+        let is_forced = (!exceeds_default && space.count(&found.added) > space.budget.in_all())
             || found.added.iter().any(|fault| matches!(fault, Fault::First { .. }));
         (is_forced && !found.is_order_only()).then_some(Text::new(
             "Reordering: the short delays and “first” entries only choose the order of events. They do not count as faults.",

@@ -45,10 +45,12 @@ pub(super) enum Work {
     Run(Section),
     Sample,
     RunLong,
+    Load,
     FewerFaults,
     Walk,
     Prove,
     CheckEarly,
+    ProveNarrowly,
     Check,
     Race,
     Choose,
@@ -112,6 +114,12 @@ impl Search {
         }
         if samples < self.samples_min() {
             return Some(Work::Sample);
+        }
+        if self.load.has_more() && (0..).zip(self.open()).any(|(it, is_open)| is_open && self.setup.is_invariant(it)) {
+            return Some(Work::Load);
+        }
+        if self.narrow.is_running() {
+            return Some(Work::ProveNarrowly);
         }
         if self.any_faults.is_pending() {
             // A long proof must not hold up a violation that the model checker finds at once.
@@ -229,7 +237,7 @@ impl Search {
             && self.checker_work() + self.planned_steps() * STEP_COST >= self.options.checker.work_max
     }
 
-    fn is_proved_within_bounds(&self) -> bool {
+    pub(super) fn is_proved_within_bounds(&self) -> bool {
         (0..).zip(self.open()).all(|(index, is_open)| !is_open || self.provisional_proof(index).is_some())
     }
 
@@ -268,7 +276,8 @@ impl Search {
 
     /// All that has been done, in transitions of the model checker.
     pub(super) fn work(&self) -> u64 {
-        (self.steps() + self.walks.steps + self.spent.races + self.long_runs.steps) * STEP_COST
+        (self.steps() + self.walks.steps + self.spent.races + self.long_runs.steps + self.load.steps) * STEP_COST
+            + self.narrow.work()
             + self.fewer_faults.work
             + self.any_faults.work
             + self.checker_work()

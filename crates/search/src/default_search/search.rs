@@ -6,7 +6,9 @@ use super::exceptions::Exposure;
 use super::execution::{Execution, Setup};
 use super::fewer_faults::FewerFaults;
 use super::findings::{Finding, Findings};
+use super::load::Load;
 use super::long_runs::LongRuns;
+use super::narrow::NarrowProof;
 use super::options::Options;
 use super::planner::{Planner, Scope};
 use super::races::Races;
@@ -30,6 +32,7 @@ use faultline_scenario::window::for_search;
 use faultline_sim::fault::Fault;
 use faultline_sim::fault_kind::FaultKind;
 use faultline_sim::time::{Instant, Span};
+use faultline_text::Text;
 
 /// A search in progress. [`advance`](crate::Search::advance) advances it in slices, so that its caller can report and cancel.
 pub struct Search {
@@ -47,11 +50,13 @@ pub struct Search {
     pub(super) choices: Choices,
     pub(super) sampler: Sampler,
     pub(super) long_runs: LongRuns,
+    pub(super) load: Load,
     pub(super) any_faults: AnyFaults,
     /// Whether the model checker applies.
     pub(super) is_checkable: bool,
     /// Once it has begun.
     pub(super) checker: Option<Checker>,
+    pub(super) narrow: NarrowProof,
     pub(super) fewer_faults: FewerFaults,
     pub(super) walks: Walks,
     pub(super) races: Races,
@@ -131,6 +136,7 @@ impl Search {
         options.checker.work_max = 0;
         let mut setup = Setup::new(scenario.clone(), properties.clone(), &self.request, &options, None, faults);
         setup.plans_all_lengths = false;
+        setup.is_users_search = false;
         // This search has tried the single faults already. Only an action could make them lead to anything new.
         setup.plans_single_faults = setup.space.free_actions > 0;
 
@@ -176,6 +182,12 @@ impl Search {
             races: if has_races { Races::new(&setup, &base, from) } else { Races::default() },
             exposure: Exposure::of(&setup, &base),
             long_runs: LongRuns::new(&setup, &base, request.steps_max),
+            load: if is_initial && setup.is_users_search {
+                Load::new(&setup, request.steps_max)
+            } else {
+                Load::default()
+            },
+            narrow: NarrowProof::default(),
             fewer_faults: fewer_faults(&setup),
             any_faults: if is_provable { AnyFaults::new(&setup, request.steps_max) } else { AnyFaults::default() },
             is_checkable,
@@ -256,6 +268,11 @@ impl Search {
                 Some(Work::Run(section)) => self.try_next(section),
                 Some(Work::Sample) => self.sample(),
                 Some(Work::RunLong) => self.run_long(),
+                Some(Work::Load) => {
+                    let open: Vec<bool> = self.open().collect();
+                    self.load.advance(&self.setup, self.planner.scope, &mut self.findings, &open);
+                }
+                Some(Work::ProveNarrowly) => self.prove_narrowly(),
                 Some(Work::FewerFaults) => self.search_fewer_faults(),
                 Some(Work::Walk) => {
                     let open: Vec<bool> = self.open().collect();
@@ -283,6 +300,8 @@ impl Search {
             if self.is_finished() {
                 self.status = Status::Complete;
             }
+            self.accept_more_faults();
+            self.update_status();
         }
     }
 
@@ -310,6 +329,10 @@ impl crate::Search for Search {
 
     fn effort(&self) -> Effort {
         Effort { runs: self.tally.runs, states: self.statistics().map_or(0, |checker| checker.states) }
+    }
+
+    fn provisional_result(&self) -> Option<Text> {
+        self.narrow_result()
     }
 
     fn stop(&mut self) {

@@ -31,13 +31,16 @@ pub(super) struct Truncated {
     pub faults: u8,
     pub limit: Text,
     pub is_event_limit: bool,
+    /// Whether faults have made something pile up at a node. That is a bound of the search, and no flaw of a user's design.
+    pub is_bound: bool,
 }
 
 impl Truncated {
     /// `None` unless a limit has cut this run short.
-    fn of(run: &Execution, faults: u8) -> Option<Truncated> {
+    fn of(setup: &Setup, run: &Execution, faults: u8) -> Option<Truncated> {
         let is_event_limit = run.ending == Ending::TooManyEvents;
-        Some(Truncated { runs: 1, faults, limit: run.limit.clone()?, is_event_limit })
+        let is_bound = run.ending == Ending::NodeLimit && faults > 0 && setup.is_users_search;
+        Some(Truncated { runs: 1, faults, limit: run.limit.clone()?, is_event_limit, is_bound })
     }
 }
 
@@ -48,7 +51,7 @@ impl Tally {
             runs: 1,
             latest: Vec::new(),
             untriggered: first_untriggered(&setup.scenario, base),
-            truncated: Truncated::of(base, 0),
+            truncated: Truncated::of(setup, base, 0),
             allows_one_way_backlog: false,
             longest_partition: Span::ZERO,
             longest_delay: Span::ZERO,
@@ -71,9 +74,11 @@ impl Tally {
 
         // A node that never restarts can be retried forever. The runs in which it does restart are tried as well.
         let faults = setup.space.count(faults);
-        let Some(latest) = Truncated::of(run, faults).filter(|_| run.unended.is_none()) else { return };
+        let Some(latest) = Truncated::of(setup, run, faults).filter(|_| run.unended.is_none()) else { return };
         let runs = self.truncated.as_ref().map_or(0, |it| it.runs) + 1;
-        let fewest = self.truncated.take().filter(|it| it.faults <= faults);
+        // One that leaves a property unchecked comes before a bound.
+        let rank = |it: &Truncated| (it.is_bound || it.faults > 1, it.faults);
+        let fewest = self.truncated.take().filter(|it| rank(it) <= rank(&latest));
         self.truncated = Some(Truncated { runs, ..fewest.unwrap_or(latest) });
     }
 }

@@ -1,0 +1,171 @@
+//! A pass shows what its properties saw, and does not count if they cannot have seen a bug.
+
+use super::*;
+use faultline_search::brief::Brief;
+
+const STEPS: u64 = 30_000;
+
+fn brief_of(source: &str, query: &str) -> Brief {
+    let DefaultSearchReport { brief, verdicts, .. } = report_within(source, query, STEPS);
+    assert_counterexamples_replay(&verdicts);
+    brief
+}
+
+fn assert_says(source: &str, query: &str, verdict: Verdict, words: &str) {
+    let brief = brief_of(source, query);
+    let has_words = [&brief.result].into_iter().chain(brief.sentences()).any(|it| it.en.contains(words));
+    assert!(brief.verdict == verdict && has_words, "{source}{query}\n{brief:#?}");
+}
+
+/// A client that calls a server once, with a field of the server, its handler and an invariant.
+fn program(field: &str, handler: &str, invariant: &str) -> String {
+    format!(
+        "class Client(Node):
+    def main(self):
+        server.handle('ann')
+class Server(Node):
+    {field}
+    def handle(self, user):
+        {handler}
+client, server = Client(), Server()
+@always
+def holds():
+    return {invariant}
+"
+    )
+}
+
+#[test]
+fn a_pass_says_what_was_seen() {
+    let limited = program("used = durable(0)", "self.used = min(self.used + 1, 2)", "server.used <= 2");
+    assert_says(&limited, "", Verdict::Verified, "server.used was between 0 and 2");
+
+    let stored = program("plan = durable({})", "self.plan[user] = 'free'", "server.plan.get('ann') in (None, 'free')");
+    assert_says(&stored, "", Verdict::Verified, "server.plan.get(\"ann\") was None or free");
+    assert_says(&stored, "", Verdict::Verified, "\"ann\" was sometimes in server.plan");
+
+    let reset = program("last = 0", "self.last = 1", "server.last <= 1");
+    assert_says(&reset, "", Verdict::Verified, "a crash reset server.last");
+}
+
+#[test]
+fn a_lookup_that_never_finds_anything_checks_nothing() {
+    let words = "never finds 1 in db.accounts, which only ever has \"1\"";
+    assert_says(&design("property-reads-wrong-key.py"), "", Verdict::NotChecked, words);
+
+    for invariant in [
+        "server.sold.get('sales:ann', 0) <= 1",
+        "'sales:ann' not in server.sold or server.sold['sales:ann'] <= 1",
+        "'ann' not in server.sold",
+    ] {
+        let source = program("sold = durable({})", "self.sold[f'sold:{user}'] = 1", invariant);
+        assert_says(&source, "", Verdict::NotChecked, "which only ever has \"sold:ann\"");
+    }
+}
+
+#[test]
+fn a_property_may_forbid_what_a_broken_design_would_store() {
+    for (handler, invariant) in [
+        ("self.seen.add('refund' if user == 'bob' else 'charge')", "'refund' not in server.seen"),
+        ("self.seen.add(1)", "2 not in server.seen"),
+        ("self.seen.add(f'order-{len(user)}')", "'order-1' not in server.seen"),
+    ] {
+        assert_says(&program("seen = durable(set())", handler, invariant), "", Verdict::Verified, "was never in");
+    }
+}
+
+/// Only a restart lets the handler count a second time.
+fn once_per_start(field: &str, count: &str, invariant: &str) -> String {
+    program(
+        &format!("{field}\n    is_done = False"),
+        &format!("if not self.is_done: self.is_done = True; {count}"),
+        invariant,
+    )
+}
+
+#[test]
+fn an_invariant_that_a_crash_keeps_true_checks_nothing() {
+    assert_says(&design("counter-lost-with-crash.py"), "", Verdict::NotChecked, "erases what worker.mailed has");
+    assert_says(&design("votes-twice-after-restart.py"), "", Verdict::NotChecked, "erases what voter.voted_for has");
+
+    for (field, count, invariant) in [
+        ("sent = 0", "self.sent = self.sent + 1", "server.sent <= 1"),
+        ("sent = 1", "self.sent -= 1", "server.sent >= 0"),
+        ("sent = []", "self.sent.append(user)", "len(server.sent) <= 1"),
+        ("sent = {}", "self.sent[user] = self.sent.get(user, 0) + 1", "sum(server.sent.values()) <= 1"),
+    ] {
+        assert_says(&once_per_start(field, count, invariant), "", Verdict::NotChecked, "erases what server.sent has");
+    }
+}
+
+#[test]
+fn what_a_restart_rightly_resets_is_accepted() {
+    for (field, change, invariant) in [
+        ("sent = volatile(0)", "self.sent += 1", "server.sent <= 1"),
+        ("busy = 0", "self.busy += 1; sleep(ms(100)); self.busy -= 1", "server.busy <= 1"),
+        ("busy = []", "self.busy.append(user); sleep(ms(100)); self.busy.pop()", "len(server.busy) <= 1"),
+        ("seen = set()", "self.seen.add(user)", "len(server.seen) <= 1"),
+    ] {
+        assert_eq!(brief_of(&once_per_start(field, change, invariant), "").verdict, Verdict::Verified, "{change}");
+    }
+
+    let permit = "self.busy += 1; sleep(ms(100)); self.busy -= 1";
+    let in_flight = program("busy = 0", permit, "server.busy == 0").replace("@always", "@eventually");
+    for source in [in_flight, design("lock-is-released.py")] {
+        let verdicts = verdicts_of(&source, "assume.faults=1", STEPS);
+        assert!(verdicts.warnings.is_empty() && !verdicts.has_violation(), "{source}{verdicts:#?}");
+    }
+}
+
+#[test]
+fn more_actions_than_the_default_are_no_excuse() {
+    let source = design("attempt-limit.py");
+    assert_says(&source, "limit=3", Verdict::Violated, "no fault, only 4 actions");
+    assert_says(&source, "limit=5", Verdict::Violated, "no fault, only 6 actions");
+    assert_says(&source, "limit=10", Verdict::Violated, "write assume(actions=3)");
+
+    let verdicts = verdicts_of(&format!("{source}assume(actions=3)\n"), "limit=5", STEPS);
+    assert!(!verdicts.has_violation() && verdicts.beyond[0].sentence.en.contains("with 6 actions"), "{verdicts:#?}");
+}
+
+const QUOTA: &str = "\
+QUOTA = param(20, range(1, 1001))
+FIXED = param(False)
+class Api(Node):
+    uploads = durable(0)
+    @action
+    def upload(self):
+        if self.uploads < QUOTA or (self.uploads == QUOTA and not FIXED):
+            self.uploads += 1
+api = Api()
+@always
+def within_quota():
+    return api.uploads <= QUOTA
+";
+
+#[test]
+fn a_real_limit_is_reached_or_not_checked() {
+    assert_says(QUOTA, "", Verdict::Violated, "only 21 actions");
+    assert_says(QUOTA, "quota=2&fixed=on", Verdict::Verified, "api.uploads was between 0 and 2");
+    assert_says(&design("attempt-limit.py"), "limit=100", Verdict::NotChecked, "still moving towards 100");
+    assert_says(&design("retry-pile-up.py"), "", Verdict::NotChecked, "such as 2 instead of 50");
+}
+
+#[test]
+fn a_proof_without_faults_says_that_it_has_no_late_messages() {
+    assert_says(&design("cache-race-without-faults.py"), "", Verdict::Verified, "faults=0 also excludes races");
+}
+
+#[test]
+fn a_search_that_has_not_tried_every_single_fault_has_not_checked() {
+    let DefaultSearchReport { brief, .. } = report_within(&design("webhook-comes-first.py"), "fixed=on", 2_000);
+    assert!(brief.verdict == Verdict::NotChecked && brief.summary().en.contains("every single fault"), "{brief:#?}");
+}
+
+#[test]
+fn a_path_that_no_run_follows_has_its_values_its_lines_and_its_reason() {
+    let brief = brief_of(&design("ntp-last-write-wins.py"), "");
+    let path = brief.path.as_ref().expect("a path").paragraph().en;
+    assert!(path.contains("save(second) from line 9") && path.contains("line 24 is false: db.notes"), "{path}");
+    assert!(brief.change().is_some_and(|it| it.en.contains("clock readings")), "{brief:#?}");
+}
