@@ -6,7 +6,7 @@ use faultline_scenario::untriggered::untriggered;
 use faultline_search::STEPS_DEFAULT;
 
 /// A design, its settings, the choice that breaks it, and how many faults that takes. Each is correct with `fix=on`.
-const CASES: [(&str, &str, &str, usize); 17] = [
+const CASES: [(&str, &str, &str, usize); 18] = [
     ("set-order.py", "", "set-order", 0),
     ("set-after-crash.py", "", "set-order", 2),
     ("row-order.py", "", "row-order", 0),
@@ -24,6 +24,7 @@ const CASES: [(&str, &str, &str, usize); 17] = [
     ("consumer.py", "", "consumer", 0),
     ("changed-rows.py", "", "row-count", 0),
     ("letter-case.py", "", "letter-case", 0),
+    ("resend.py", "", "resend", 1),
 ];
 
 const STEPS: u64 = 8_000;

@@ -8,6 +8,7 @@
 //!   It can also outlast a crash of the component, because its sender may be paused. On an ordered connection, the oldest
 //!   request can outlive the connection. If the design assumes no duplicates, every request arrives at most once.
 //! - When a call ends, its requests lose their call number and its responses vanish, so a retry returns to the same state.
+//!   A write to a Redis may be resent once instead.
 //! - Timeouts, sleeps and TTLs ignore `max_pause`, `max_delay` and `max_downtime`. Reliable nodes do not crash.
 //! - A comparison with a clock reading can have either result.
 //!

@@ -43,6 +43,8 @@ pub enum Input {
     Reroute(MessageId),
     Deliver(MessageId),
     Fire(Timer),
+    /// A reset makes the task with this timer send its command again.
+    Resend(Timer),
     /// The key with this one of Redis's stored times expires, as its timer fires.
     Expire(u16, Timer),
     Action(u16),
@@ -334,6 +336,7 @@ impl Locals {
             Input::Start => Event::Start { disk },
             Input::Deliver(it) => arrival(it),
             Input::Fire(timer) | Input::Expire(_, timer) => Event::Timer(timer),
+            Input::Resend(timer) => Event::Resend(timer),
             Input::Action(action) => Event::Action(Symbol(action)),
             Input::Disconnect(client) => Event::Disconnected(client),
             Input::ResetSession { client, index } => Event::SessionReset { client, index },

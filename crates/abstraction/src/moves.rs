@@ -272,6 +272,9 @@ impl Sites {
             choices
                 .extend(responses.into_iter().map(Input::Deliver).chain([Input::Fire(timer)]).map(|it| smallvec![it]));
         }
+        if task.can_resend() {
+            choices.push(smallvec![Input::Resend(timer)]);
+        }
     }
 
     /// Every set of responses that completes a call, and every smaller one with the timeout. The program learns neither their

@@ -9,8 +9,8 @@ use crate::message::{Calls, MessageId};
 use crate::obstacle::{line_of, line_of_request};
 use crate::prover::Suspect;
 use crate::space::Step;
-use faultline_lang::{Packed, Timer, TimerKind, TurnReport};
-use faultline_sim::choice::{ChoiceKind, Tally};
+use faultline_lang::{Packed, Timer, TimerKind, TurnReport, Wait};
+use faultline_sim::choice::{ChoiceKind, ChoicePoint, Tally};
 use faultline_sim::fault::{Fault, InjectionPoint};
 use faultline_sim::name::{Anchor, MessageName};
 use faultline_sim::payload::Subject;
@@ -148,6 +148,7 @@ impl Schedule<'_> {
                 self.wait = line.filter(|line| *line > 0).or(self.wait);
                 timers.iter().find(|(own, _)| *own == timer).map_or(ready, |(_, due)| ready.max(*due))
             }
+            Input::Resend(timer) => self.reset_call(node, timer, ready),
             // It stays in flight, and so is delayed until the end.
             Input::Lose(message) if self.locals.messages[message].is_independent() => return,
             Input::Lose(message) => return self.lose(message),
@@ -291,6 +292,20 @@ impl Schedule<'_> {
             self.nodes[usize::from(server)].acted = Some(at);
         }
         self.update(server, Input::Disconnect(client));
+    }
+
+    /// Resets the connection of a task's call, and has it resend. A request that has not arrived is delayed, to outlive it.
+    fn reset_call(&mut self, client: u8, timer: Timer, ready: Instant) -> Instant {
+        let task = self.locals.states[self.nodes[usize::from(client)].local].process.task_of(timer);
+        let Some(&Wait::Response { from, .. }) = task.map(|task| &task.wait) else { return ready };
+        let server = from.trailing_zeros() as usize;
+        let at = self.nodes[server].acted.map_or(ready, |acted| ready.max(acted + GAP));
+
+        let node = NodeId(client);
+        let pick = self.tally.count(node, &ChoicePoint { kind: ChoiceKind::Resend, options: 2, taken: 1, line: 0 });
+        self.faults.extend([Fault::reset(node, NodeId(server as u8), at), Fault::Choose { node, pick }]);
+        self.nodes[server].acted = Some(self.latest());
+        at
     }
 
     /// The delay with which the statement arrives will detach it.

@@ -2,7 +2,7 @@
 //!
 //! One kind ends a [transaction](crate::transactions). The other is [`Reduction::Continuations`]: a task uses a component's
 //! response at once, if both that step and the call's timeout commute with every other step. A timeout after the request has run
-//! is then the same as one just before, because the request can still arrive.
+//! is then the same as one just before, because the request can still arrive. So is a resend.
 //!
 //! Each of them is an ordinary move too, for when it would need a guess.
 
@@ -48,9 +48,11 @@ impl Sites {
         let response = *contents.datagrams.iter().find(|it| messages[**it].message.responds_to() == Some(call))?;
         design.system.component(messages[response].from)?;
 
-        let timeout = Input::Fire(task.timer()?);
+        let timer = task.timer()?;
         let arrival = Input::Deliver(response);
-        (self.commutes(contents.local, arrival) && self.commutes(contents.local, timeout)).then(|| smallvec![arrival])
+        let mut endings =
+            [arrival, Input::Fire(timer)].into_iter().chain(task.can_resend().then_some(Input::Resend(timer)));
+        endings.all(|input| self.commutes(contents.local, input)).then(|| smallvec![arrival])
     }
 
     /// Whether a task's step may as well happen earlier. What it sends can wait in its place, unless that uses up a bound.

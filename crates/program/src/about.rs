@@ -41,8 +41,8 @@ pub fn not_modelled(module: &Module) -> Vec<Text> {
             "Database：执行计划、未声明的外键、表锁、触发器、锁等待超时、InnoDB 的 purge、从库，以及连接池耗尽。被分区隔开的客户端只会持锁 30 秒，ROLLBACK 总是先于后续请求到达。",
         ),
         Component::Redis => Text::new(
-            "Redis: eviction, RDB snapshots, Sentinel's own election, and clients that look the primary up again or resend a command by themselves. Lettuce, Redisson and redis-py resend by default, so an INCR may count twice. The client has decode_responses=True, and real code needs int(…) before it computes with a stored number.",
-            "Redis：内存淘汰、RDB 快照、Sentinel 自身的选举，以及客户端重新查询主库地址或自动重发命令。Lettuce、Redisson 和 redis-py 默认都会重发，因此一条 INCR 可能执行两次。假定客户端设置了 decode_responses=True；真实代码对存入的数字做运算之前，需要先用 int(…) 转换。",
+            "Redis: eviction, RDB snapshots, Sentinel's own election, and clients that look the primary up again, or resend a command more than once, after a timeout or to a group. The client has decode_responses=True, and real code needs int(…) before it computes with a stored number.",
+            "Redis：内存淘汰、RDB 快照、Sentinel 自身的选举，以及客户端重新查询主库地址、多次重发、超时后重发或向节点组重发命令。假定客户端设置了 decode_responses=True；真实代码对存入的数字做运算之前，需要先用 int(…) 转换。",
         ),
         Component::Queue => Text::new(
             "Queue: partitions, consumer groups, batches, backoff, and producers that resend a message by themselves.",

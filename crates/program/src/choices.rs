@@ -19,6 +19,7 @@ pub fn taken(kind: ChoiceKind, option: u64) -> Text {
         ChoiceKind::Consumer => Text::new("delivers a message to another consumer", "把消息投递给另一个消费者"),
         ChoiceKind::RowCount => Text::new("counts only the rows that an update changed", "只统计 UPDATE 实际修改的行"),
         ChoiceKind::LetterCase => Text::new("compares strings case-insensitively", "比较字符串时不区分大小写"),
+        ChoiceKind::Resend => Text::new("resends its command after the reset", "在连接重置后重发命令"),
     }
 }
 
@@ -51,6 +52,10 @@ pub fn explained(kind: ChoiceKind) -> Text {
         ChoiceKind::LetterCase => Text::new(
             "MySQL's default collation ignores case and accents. Normalize the string first, as with lower(). If the column has a binary collation, write Database(collation=\"binary\").",
             "MySQL 默认的排序规则不区分大小写和重音。请先规范化字符串，如使用 lower()。如果该列使用二进制排序规则，请写 Database(collation=\"binary\")。",
+        ),
+        ChoiceKind::Resend => Text::new(
+            "redis-py, Lettuce and Redisson resend a command after a reset by default, although Redis may have run it. Make the step idempotent, as with sadd of an ID instead of incr. If your client never resends, write Redis(resends=False).",
+            "连接重置后，redis-py、Lettuce 和 Redisson 默认会重发命令，即使 Redis 可能已经执行过。请把这一步改为幂等操作，如用 sadd 记录 ID 代替 incr。如果你的客户端不会重发，请写 Redis(resends=False)。",
         ),
     }
 }
@@ -87,6 +92,7 @@ impl Uncovered {
                     ChoiceKind::RowOrder => Text::new("Add order_by.", "请加上 order_by。"),
                     ChoiceKind::RowCount => Text::new("Set found_rows.", "请设置 found_rows。"),
                     ChoiceKind::LetterCase => Text::new("Set collation.", "请设置 collation。"),
+                    ChoiceKind::Resend => Text::new("Make fewer calls at once.", "请减少同时进行的调用。"),
                     _ => Text::new("Start fewer tasks at once.", "请减少同时启动的任务。"),
                 };
                 say!("{place} has too many possible orders. {advice}", "{}可能的顺序太多。{}", place.zh, advice.zh)

@@ -31,6 +31,8 @@ pub enum ChoiceKind {
     RowCount,
     /// MySQL tells apart two strings that differ only in case, or takes them for equal.
     LetterCase,
+    /// After a reset, a Redis client raises an error, or sends its command again.
+    Resend,
 }
 
 /// A choice that a handler has made.
@@ -58,7 +60,7 @@ pub struct Pick {
 pub struct Tally(Vec<[u32; ChoiceKind::ALL.len()]>);
 
 impl ChoiceKind {
-    pub const ALL: [ChoiceKind; 7] = [
+    pub const ALL: [ChoiceKind; 8] = [
         ChoiceKind::SetOrder,
         ChoiceKind::RowOrder,
         ChoiceKind::IdOrder,
@@ -66,6 +68,7 @@ impl ChoiceKind {
         ChoiceKind::Consumer,
         ChoiceKind::RowCount,
         ChoiceKind::LetterCase,
+        ChoiceKind::Resend,
     ];
 
     /// In links.
@@ -78,6 +81,7 @@ impl ChoiceKind {
             ChoiceKind::Consumer => "consumer",
             ChoiceKind::RowCount => "row-count",
             ChoiceKind::LetterCase => "letter-case",
+            ChoiceKind::Resend => "resend",
         }
     }
 }

@@ -35,7 +35,7 @@ impl Component {
             Component::Database => {
                 &["engine", "isolation", "indexes", "unique", "primary_keys", "foreign_keys", "found_rows", "collation"]
             }
-            Component::Redis => &["data", "persist", "appendfsync", "replica_of"],
+            Component::Redis => &["data", "persist", "appendfsync", "replica_of", "resends"],
             Component::Queue => &["to", "redeliver", "max_retries", "dead_letter_queue"],
         }
     }

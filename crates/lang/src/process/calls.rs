@@ -2,7 +2,7 @@
 
 use super::database::{self, Input};
 use super::turn::{Turn, between_tasks};
-use super::{Body, Call, Message, Quorum, TimerKind, Wait};
+use super::{Body, Call, Message, Quorum, Task, TimerKind, Wait};
 use crate::bytecode::Symbol;
 use crate::database::unmodelled;
 use crate::error::{Location, Result};
@@ -14,6 +14,7 @@ use crate::runtime::heap::Heap;
 use crate::runtime::machine::Machine;
 use crate::runtime::pack::{Destination, Packed};
 use crate::runtime::value::{Kind, Value};
+use faultline_sim::choice::ChoiceKind;
 
 /// The nodes in a set of bits, in ascending order.
 fn members(nodes: u16) -> impl Iterator<Item = u8> {
@@ -85,9 +86,13 @@ impl Turn<'_> {
         }
 
         let call = (waits && callees != 0).then(|| self.process.next_call());
+        let mut resendable = None;
         for callee in members(callees) {
             let arguments = self.bind(heap, callee, method, &arguments, line)?;
             let arguments = heap.pack(&arguments, Destination::Message)?;
+            if !is_group && self.may_resend(callee, method) {
+                resendable = Some(arguments.clone());
+            }
             self.send(heap, callee, Message { method, body: Body::Request { call, arguments, line } })?;
         }
 
@@ -102,9 +107,30 @@ impl Turn<'_> {
         let timeout = if timeout == Value::Unset { default() } else { heap.delay(timeout)? };
         let quorum = is_group.then_some(Quorum { need, responses: Vec::new() });
         self.suspend(
-            Wait::Response { number: call.number, method, from: callees, quorum },
+            Wait::Response { number: call.number, method, from: callees, quorum, resendable },
             Some((TimerKind::Timeout, timeout)),
         )
+    }
+
+    /// A read is left out, because resending it is the same as its delay.
+    fn may_resend(&self, callee: u8, method: Symbol) -> bool {
+        let system = self.system;
+        let is_client = system.component(self.process.me).is_none();
+        is_client && system.nodes[usize::from(callee)].has_resends && !system.only_reads(method, callee)
+    }
+
+    /// Sends a task's command again, as a new call. Its timeout keeps running.
+    pub(super) fn resend(&mut self, heap: &Heap, index: usize) -> Outcome<()> {
+        let call = self.process.next_call();
+        let Task { wait, line, .. } = &mut self.process.tasks[index];
+        let Wait::Response { number, method, from, resendable, .. } = wait else { return Ok(()) };
+        let Some(arguments) = resendable.take() else { return Ok(()) };
+
+        *number = call.number;
+        let callee = from.trailing_zeros() as u8;
+        let request = Message { method: *method, body: Body::Request { call: Some(call), arguments, line: *line } };
+        self.process.calls += 1;
+        self.send(heap, callee, request)
     }
 
     /// The nodes that a call goes to, and whether its result is a dict.
@@ -276,12 +302,22 @@ impl Turn<'_> {
     }
 
     /// Ends the calls that wait for a node. Their outcome is unknown, so each raises `Timeout`; in a group, that member fails.
+    /// A Redis client may resend its command instead.
     pub(super) fn fail_calls_to(&mut self, machine: &mut Machine, peer: u8) -> Result<()> {
         let mut failures = Vec::new();
-        for task in &self.process.tasks {
+        let mut has_resent = false;
+        for index in 0..self.process.tasks.len() {
+            let task = &self.process.tasks[index];
             if let Wait::Response { number, method, from, .. } = task.wait
                 && from >> peer & 1 == 1
             {
+                machine.heap.line = task.line;
+                if task.can_resend() && machine.heap.choose(ChoiceKind::Resend, 2) == 1 {
+                    self.resend(&machine.heap, index).map_err(between_tasks(machine))?;
+                    has_resent = true;
+                    continue;
+                }
+
                 let text = machine.heap.string(&self.system.awaited(&task.wait));
                 let message = text.and_then(|text| machine.heap.pack(&[text], Destination::Message));
                 let message = message.map_err(between_tasks(machine))?;
@@ -290,7 +326,7 @@ impl Turn<'_> {
             }
         }
 
-        self.report.is_ignored = failures.is_empty();
+        self.report.is_ignored = failures.is_empty() && !has_resent;
         for failure in failures {
             // One at a time, like timeouts, which is how the abstraction covers them.
             self.unpack(&mut machine.heap);

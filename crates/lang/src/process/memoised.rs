@@ -96,6 +96,7 @@ impl Event<'_> {
             Event::Disconnected(peer) => tagged(3, peer.into()),
             Event::Reset(peer) => tagged(3, 1 << 8 | u32::from(peer)),
             Event::SessionReset { client, index } => tagged(3, (2 + u32::from(index)) << 8 | u32::from(client)),
+            Event::Resend(timer) => tagged(6, timer.slot.into()),
             Event::Action(action) => tagged(4, action.0.into()),
             Event::Preempt(preemption) => {
                 tagged(5, preemption.step);

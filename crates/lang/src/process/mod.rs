@@ -101,6 +101,8 @@ pub enum Wait {
         method: Symbol,
         from: u16,
         quorum: Option<Quorum>,
+        /// The arguments of a write to a Redis, until it has been resent.
+        resendable: Option<Packed>,
     },
 }
 
@@ -138,6 +140,8 @@ pub enum Event<'a> {
     Disconnected(u8),
     /// The connection on which it calls this node is reset, so the calls that wait for a response on it fail.
     Reset(u8),
+    /// For a proof: a reset makes the task with this timer send its command again.
+    Resend(Timer),
     /// For a `Database`: the connection of one of this client's transactions is reset.
     SessionReset {
         client: u8,
@@ -392,14 +396,18 @@ impl Process {
             };
             let [low, high] = from.to_le_bytes();
             let has_call = u8::from(task.call.is_some());
-            identity.number(u64::from_le_bytes([task.slot, timer, sender, has_call, wait, low, high, 0]));
+            let can_resend = u8::from(task.can_resend());
+            identity.number(u64::from_le_bytes([task.slot, timer, sender, has_call, wait, low, high, can_resend]));
             task.call.into_iter().for_each(|call| identity.call(call));
 
             if let Wait::Statement(Session(number)) = task.wait {
                 identity.number(number.into());
             }
-            let Wait::Response { number, quorum, .. } = &task.wait else { continue };
+            let Wait::Response { number, quorum, resendable, .. } = &task.wait else { continue };
             identity.call(Call { caller: self.me, number: *number });
+            if let Some(arguments) = resendable {
+                arguments.identify(identity);
+            }
             for (node, response) in quorum.iter().flat_map(|quorum| &quorum.responses) {
                 identity.number((*node).into());
                 response.identify(identity);
@@ -420,6 +428,11 @@ impl Task {
             (Wait::Statement(session), Some(TimerKind::Sleep)) => Some(*session),
             _ => None,
         }
+    }
+
+    /// Whether a reset may make it send the command that it waits for again.
+    pub fn can_resend(&self) -> bool {
+        matches!(self.wait, Wait::Response { resendable: Some(_), .. })
     }
 
     fn has(&self, timer: Timer) -> bool {

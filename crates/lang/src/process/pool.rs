@@ -4,6 +4,7 @@
 //! its retry uses again. A `Database` therefore binds a late statement to its session, and gives the retry another one.
 
 use super::{Body, Identity, Message, Process};
+use crate::bytecode::Symbol;
 use crate::database::{self, Request};
 use crate::library::Component;
 use crate::limits;
@@ -60,12 +61,16 @@ impl System {
 
     /// Whether a request only asks a Redis or a database for data. It may still take locks.
     pub fn is_read(&self, message: &Message, to: u8) -> bool {
+        self.only_reads(message.method, to)
+    }
+
+    pub(super) fn only_reads(&self, method: Symbol, to: u8) -> bool {
         let reads = match self.component(to) {
             Some(Component::Redis) => REDIS_READS,
             Some(Component::Database) => DATABASE_READS,
             _ => return false,
         };
-        reads.split(' ').any(|read| read == self.module.name(message.method))
+        reads.split(' ').any(|read| read == self.module.name(method))
     }
 
     /// Whether a request has no effect once its client has stopped waiting.

@@ -150,6 +150,11 @@ impl Turn<'_> {
             }
             Event::Disconnected(_) => self.report.is_ignored = true,
             Event::Reset(peer) => self.fail_calls_to(machine, peer)?,
+            Event::Resend(timer) => {
+                if let Some(index) = self.process.tasks.iter().position(|task| task.has(timer)) {
+                    self.resend(&machine.heap, index).map_err(between_tasks(machine))?;
+                }
+            }
             Event::SessionReset { client, index } => {
                 self.unpack(&mut machine.heap);
                 database::serve(self, machine, Input::SessionReset { client, index })?;

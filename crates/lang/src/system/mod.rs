@@ -77,6 +77,8 @@ pub struct NodeSpec {
     pub initial_disk: Packed,
     /// Whether it is a Redis with `appendfsync everysec`, which responds before its writes are on disk.
     pub syncs_in_background: bool,
+    /// Whether it is a Redis whose clients may send a command again after a reset.
+    pub(crate) has_resends: bool,
     /// If it is a `Database`.
     pub schema: Option<Arc<Schema>>,
     pub(crate) dialect: crate::database::Dialect,

@@ -119,6 +119,7 @@ impl<'a> TopLevel<'a> {
                 schema: schema.clone(),
                 dialect: dialect.unwrap_or_default(),
                 syncs_in_background: false,
+                has_resends: false,
             });
             self.values.push(values.clone());
         }

@@ -2,7 +2,6 @@
 
 use super::findings::Finding;
 use super::report::{ExplainedCounterexample, Status};
-use super::rows::is_untried;
 use super::search::Search;
 use crate::brief::{Brief, NextStep};
 use crate::checker::{Checker, End};
@@ -143,9 +142,11 @@ impl Search {
         }
 
         // A search that has only run out of budget still says how far it has got.
-        let mut unchecked = verdicts.rows.iter().filter(|row| row.verdict == Verdict::NotChecked);
-        let lacks_only_budget =
-            verdict == Verdict::NotChecked && self.has_untried_single_faults() && unchecked.all(is_untried);
+        let mut unchecked =
+            (0..verdicts.rows.len()).filter(|index| verdicts.rows[*index].verdict == Verdict::NotChecked);
+        let lacks_only_budget = verdict == Verdict::NotChecked
+            && self.has_untried_single_faults()
+            && unchecked.all(|index| self.lacks_only_budget(index));
         let progress = if lacks_only_budget { Verdict::NoViolationFound } else { verdict };
 
         let worst = verdicts.rows.iter().find(|row| row.verdict == verdict).map(|row| (&row.title, &row.detail));
@@ -193,7 +194,7 @@ impl Search {
 
     /// Authors do not think of a few milliseconds of jitter as a fault.
     fn with_races(&self, extent: Text) -> Text {
-        if !self.setup.is_users_search || self.setup.space.budget.in_all() > 0 {
+        if !self.setup.is_strict || self.setup.space.budget.in_all() > 0 {
             return extent;
         }
         say!(

@@ -19,9 +19,9 @@ impl Defaults {
         self.actions
     }
 
-    /// For a search of a user's program with all the assumed faults.
+    /// For a search of a program with all the assumed faults.
     pub fn of(setup: &Setup) -> Defaults {
-        let Some(system) = setup.own_system() else { return Defaults::default() };
+        let Some(system) = setup.system() else { return Defaults::default() };
         let is_in_link = setup.scenario.assumed.iter().any(|assumed| matches!(assumed, Assumed::Faults(_)));
         Defaults { faults: system.assumed.faults.is_none() && !is_in_link, actions: system.assumed.actions.is_none() }
     }

@@ -13,7 +13,7 @@ const BRIEF_CLAUSES_MAX: usize = 2;
 impl Search {
     /// For each property that passes, its index and what it has seen.
     fn evidence(&self, verdicts: &Verdicts) -> Vec<(usize, Vec<Text>)> {
-        let Some(system) = self.setup.own_system() else { return Vec::new() };
+        let Some(system) = self.setup.system() else { return Vec::new() };
         let mut all = Vec::new();
         for (index, row) in verdicts.rows.iter().enumerate().take(self.setup.properties.len()) {
             let clauses = system.evidence(self.setup.position(index), &|node| self.setup.can_crash(node));
@@ -44,7 +44,7 @@ impl Search {
 
     /// An invariant's counter that was still on its way to its limit when a bound stopped it.
     pub(super) fn short_counter(&self, index: usize) -> Option<ShortCounter> {
-        let system = self.setup.own_system().filter(|_| self.setup.is_invariant(index))?;
+        let system = self.setup.system().filter(|_| self.setup.is_invariant(index))?;
         let position = self.setup.position(index);
         let seen = system.sightings(position);
 

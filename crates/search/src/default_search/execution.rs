@@ -81,8 +81,9 @@ pub(super) struct Setup {
     /// Whether a clock jump can matter: for a program, whether any run so far has read a clock.
     pub reads_clock: bool,
     pub looks_beyond: bool,
-    /// Whether it is of a user's own design, with all the assumed kinds of fault.
-    pub is_users_search: bool,
+    /// Whether default bounds and the budget excuse nothing. That goes for a program with all the assumed kinds of fault, unless
+    /// it answers an exercise.
+    pub is_strict: bool,
     pub defaults: Defaults,
     /// For each property, whether a crash can erase what it counts. Only runs can tell whether that matters.
     pub has_tally: Vec<bool>,
@@ -119,7 +120,7 @@ impl Setup {
         }
 
         let protocol = scenario.protocol;
-        let is_users_search = scenario.own_source().is_some() && !space.is_restricted && !options.is_exercise;
+        let is_strict = protocol.source().is_some() && !space.is_restricted && !options.is_exercise;
         let mut setup = Setup {
             injector: Injector::new(protocol, topology.clone()),
             reads_clock: protocol.source().is_none() && protocol.depends_on_clocks(&scenario.values),
@@ -130,7 +131,7 @@ impl Setup {
             space,
             has_chosen_faults,
             looks_beyond: options.looks_beyond,
-            is_users_search,
+            is_strict,
             defaults: Defaults::default(),
             has_tally: Vec::new(),
             plans_single_faults: true,
@@ -138,23 +139,17 @@ impl Setup {
             from: request.from.unwrap_or(Instant::START),
         };
 
-        if is_users_search && faults_max == u8::MAX {
+        if is_strict && faults_max == u8::MAX {
             setup.defaults = Defaults::of(&setup);
         }
-        let has_tally = |index| {
-            setup.own_system().is_some_and(|it| it.has_tally(setup.position(index), &|node| setup.can_crash(node)))
-        };
+        let has_tally =
+            |index| setup.system().is_some_and(|it| it.has_tally(setup.position(index), &|node| setup.can_crash(node)));
         setup.has_tally = (0..setup.properties.len()).map(has_tally).collect();
         setup
     }
 
     pub fn system(&self) -> Option<&System> {
         Some(ProgramNode::of(&*self.topology.nodes.first()?.node)?.system())
-    }
-
-    /// The same, unless the program is the catalogue's.
-    pub fn own_system(&self) -> Option<&System> {
-        self.scenario.own_source().and(self.system())
     }
 
     /// A property's position among the protocol's, which is that in a program's source.

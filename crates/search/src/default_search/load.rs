@@ -1,4 +1,4 @@
-//! Runs of a user's program with far more actions than its proofs have.
+//! Runs of a program with far more actions than its proofs have.
 //!
 //! Authors write their real limits, such as 20 uploads, which three actions cannot reach. These runs either violate the invariant,
 //! or show that its counter [would have gone on](super::evidence).

@@ -78,7 +78,7 @@ impl Search {
         let space = &self.setup.space;
         let limits = self.options.checker;
         let is_slow = checker.is_done() || checker.work() >= limits.work_max / PATIENCE_SHARE;
-        let applies = self.setup.is_users_search && space.budget.in_all() > 0 && checker.can_prove();
+        let applies = self.setup.is_strict && space.budget.in_all() > 0 && checker.can_prove();
         if !is_slow || !applies || !self.lacks_proof(1) || self.is_proved_within_bounds() {
             return;
         }

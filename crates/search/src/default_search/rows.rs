@@ -24,11 +24,6 @@ use faultline_text::{Text, counted, grouped, say};
 const UNTRIED: Text =
     Text::new("the budget ran out before every single fault was tried", "预算用完时还没有试完所有单个故障");
 
-/// Whether that is why a row is not checked. A `@sometimes` property that is not reached yet only lacks budget too.
-pub(super) fn is_untried(row: &Row) -> bool {
-    [UNTRIED, Row::NOT_REACHED].iter().any(|why| row.detail.en.ends_with(&*why.en))
-}
-
 impl Search {
     pub(super) fn current_verdicts(&self) -> Verdicts {
         let scenario = &self.setup.scenario;
@@ -152,10 +147,20 @@ impl Search {
         known.or_else(|| self.short_counter(index).as_ref().map(stopped_short)).or(has_untried.then_some(UNTRIED))
     }
 
-    /// Whether the budget has ended before a user's program met every single fault.
+    /// Whether a row is not checked only for want of budget, as is a `@sometimes` property that is not reached yet.
+    pub(super) fn lacks_only_budget(&self, index: usize) -> bool {
+        let Some((property, finding)) = self.setup.properties.get(index).zip(self.findings.0.get(index)) else {
+            return false;
+        };
+        let row = self.row(index, property, finding);
+        let is_untried = self.obstacle(index, finding, row.verified_faults) == Some(UNTRIED);
+        row.verdict == Verdict::NotChecked && (is_untried || property.kind == PropertyKind::Sometimes)
+    }
+
+    /// Whether the budget has ended before a program met every single fault.
     pub(super) fn has_untried_single_faults(&self) -> bool {
         let has_faults = self.setup.space.budget.in_all() > 0;
-        self.setup.is_users_search && has_faults && !self.planner.has_tried_single_faults() && self.lacks_proof(1)
+        self.setup.is_strict && has_faults && !self.planner.has_tried_single_faults() && self.lacks_proof(1)
     }
 
     fn extent(&self, property: &Property, proof: Option<Proof>) -> Text {

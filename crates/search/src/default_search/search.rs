@@ -136,7 +136,7 @@ impl Search {
         options.checker.work_max = 0;
         let mut setup = Setup::new(scenario.clone(), properties.clone(), &self.request, &options, None, faults);
         setup.plans_all_lengths = false;
-        setup.is_users_search = false;
+        setup.is_strict = false;
         // This search has tried the single faults already. Only an action could make them lead to anything new.
         setup.plans_single_faults = setup.space.free_actions > 0;
 
@@ -182,11 +182,7 @@ impl Search {
             races: if has_races { Races::new(&setup, &base, from) } else { Races::default() },
             exposure: Exposure::of(&setup, &base),
             long_runs: LongRuns::new(&setup, &base, request.steps_max),
-            load: if is_initial && setup.is_users_search {
-                Load::new(&setup, request.steps_max)
-            } else {
-                Load::default()
-            },
+            load: if is_initial && setup.is_strict { Load::new(&setup, request.steps_max) } else { Load::default() },
             narrow: NarrowProof::default(),
             fewer_faults: fewer_faults(&setup),
             any_faults: if is_provable { AnyFaults::new(&setup, request.steps_max) } else { AnyFaults::default() },

@@ -39,7 +39,7 @@ impl Truncated {
     /// `None` unless a limit has cut this run short.
     fn of(setup: &Setup, run: &Execution, faults: u8) -> Option<Truncated> {
         let is_event_limit = run.ending == Ending::TooManyEvents;
-        let is_bound = run.ending == Ending::NodeLimit && faults > 0 && setup.is_users_search;
+        let is_bound = run.ending == Ending::NodeLimit && faults > 0 && setup.is_strict;
         Some(Truncated { runs: 1, faults, limit: run.limit.clone()?, is_event_limit, is_bound })
     }
 }
