@@ -1,6 +1,7 @@
-//! Each measure agrees with a second reading of its run, which shares no code with it: from the names of the messages in the
-//! trace, and from the nodes' states in a replay.
+//! Each measure agrees with a second reading of its run, which shares no code with it: from the names and contents of the messages
+//! in the trace, and from the nodes' states in a replay.
 
+mod contents;
 mod requests;
 mod states;
 
@@ -100,12 +101,12 @@ fn readings(run: &ShownRun) -> Readings {
         "raft" | "multi-paxos" => [requests::of_log(run), states::of_leaders(run)].concat(),
         "leader-follower" | "quorum-store" | "partitioned-register" => requests::of_register(run),
         "load-balancer" => requests::of_balancer(run),
-        "session" => requests::of_sessions(run),
+        "session" => [requests::of_sessions(run), contents::of_sessions(run)].concat(),
         "idempotent-request" => requests::of_payment(run),
         "ordered-requests" => requests::of_steps(run),
-        "cache-beside-database" => vec![("loads", count(sent(run, &["load"])))],
-        "peak-shaving" => requests::of_sale(run),
-        "resharding" => requests::of_resharding(run),
+        "cache-beside-database" => [vec![("loads", count(sent(run, &["load"])))], contents::of_cache(run)].concat(),
+        "peak-shaving" => [requests::of_sale(run), contents::of_sale(run)].concat(),
+        "resharding" => [requests::of_resharding(run), contents::of_resharding(run)].concat(),
         _ => Vec::new(),
     });
     all
@@ -195,18 +196,6 @@ mod release {
     use faultline_protocol::comparison::Column;
     use std::collections::BTreeSet;
 
-    /// These depend on what messages contain, which only their own protocol can read. Its tests have expected values.
-    const UNREAD: &[&str] = &[
-        "cookie-bytes",
-        "sessions-in-memory",
-        "stale-for",
-        "stale-answers",
-        "write-time",
-        "share-moved",
-        "wasted",
-        "unsold",
-    ];
-
     /// Every scenario of a family under every protocol that it can be compared with, and every cell of its comparisons.
     fn audit(family: Family) {
         let mut verdicts = Audit::new();
@@ -244,7 +233,7 @@ mod release {
             }
         }
 
-        let unread = compared.difference(&read).filter(|id| !UNREAD.contains(&id.as_str()));
+        let unread = compared.difference(&read);
         wrong.extend(unread.map(|id| format!("{id} is compared, but has no reading")));
         wrong.append(&mut verdicts.contradictions);
         assert!(wrong.is_empty(), "{}", wrong.join("\n"));
