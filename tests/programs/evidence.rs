@@ -44,6 +44,9 @@ fn a_pass_says_what_was_seen() {
     assert_says(&stored, "", Verdict::Verified, "server.plan.get(\"ann\") was None or free");
     assert_says(&stored, "", Verdict::Verified, "\"ann\" was sometimes in server.plan");
 
+    let listed = program("users = durable(set())", "self.users.add(user)", "all(server.users)");
+    assert_says(&listed, "", Verdict::Verified, "len(server.users) was between 0 and 1");
+
     let reset = program("last = 0", "self.last = 1", "server.last <= 1");
     assert_says(&reset, "", Verdict::Verified, "a crash reset server.last");
 }
@@ -64,11 +67,32 @@ fn a_lookup_that_never_finds_anything_checks_nothing() {
 }
 
 #[test]
+fn a_prefix_and_an_intersection_are_lookups_too() {
+    let fields = "sold = durable(set())\n    refunded = durable(set())";
+    let handler = "self.sold.add(f'sold:{user}'); self.refunded.add(user)";
+    for (invariant, words) in [
+        ("not server.refunded & server.sold", "never finds \"ann\" in server.sold"),
+        ("server.sold.isdisjoint(server.refunded)", "never finds \"ann\" in server.sold"),
+        ("sum(key.startswith('sold-') for key in server.sold) <= 1", "in key, which is only ever \"sold:ann\""),
+    ] {
+        assert_says(&program(fields, handler, invariant), "", Verdict::NotChecked, words);
+    }
+
+    let right = program(fields, handler, "all(key.startswith('sold:') for key in server.sold)");
+    assert_says(&right, "", Verdict::Verified, "\"sold:\" was always in key");
+}
+
+#[test]
 fn a_property_may_forbid_what_a_broken_design_would_store() {
     for (handler, invariant) in [
         ("self.seen.add('refund' if user == 'bob' else 'charge')", "'refund' not in server.seen"),
         ("self.seen.add(1)", "2 not in server.seen"),
         ("self.seen.add(f'order-{len(user)}')", "'order-1' not in server.seen"),
+        ("self.seen.add(f'session:{user}' if user != 'eve' else 'denied')", "'session:eve' not in server.seen"),
+        (
+            "self.seen.add('refund:1' if user == 'bob' else 'charge:1')",
+            "not any(it.startswith('ref') for it in server.seen)",
+        ),
     ] {
         assert_says(&program("seen = durable(set())", handler, invariant), "", Verdict::Verified, "was never in");
     }
@@ -90,6 +114,7 @@ fn an_invariant_that_a_crash_keeps_true_checks_nothing() {
 
     for (field, count, invariant) in [
         ("sent = 0", "self.sent = self.sent + 1", "server.sent <= 1"),
+        ("sent = 0", "before = self.sent; self.sent = before + 1", "server.sent <= 1"),
         ("sent = 1", "self.sent -= 1", "server.sent >= 0"),
         ("sent = []", "self.sent.append(user)", "len(server.sent) <= 1"),
         ("sent = {}", "self.sent[user] = self.sent.get(user, 0) + 1", "sum(server.sent.values()) <= 1"),
@@ -149,6 +174,62 @@ fn a_real_limit_is_reached_or_not_checked() {
     assert_says(QUOTA, "quota=2&fixed=on", Verdict::Verified, "api.uploads was between 0 and 2");
     assert_says(&design("attempt-limit.py"), "limit=100", Verdict::NotChecked, "still moving towards 100");
     assert_says(&design("retry-pile-up.py"), "", Verdict::NotChecked, "such as 2 instead of 50");
+}
+
+/// The property does not mention the limit.
+const BATCH: &str = "\
+SIZE = param(100, range(1, 1001))
+FIXED = param(False)
+class Api(Node):
+    accepted = durable(0)
+    buffered = durable(0)
+    flushed = durable(0)
+    @action
+    def track(self):
+        self.accepted += 1
+        if self.buffered == SIZE:
+            self.flushed += self.buffered
+            self.buffered = 0
+            if not FIXED:
+                return
+        self.buffered += 1
+api = Api()
+assume(reliable=api)
+@always
+def kept():
+    return api.buffered + api.flushed == api.accepted
+";
+
+#[test]
+fn a_limit_in_the_code_of_a_node_counts_too() {
+    assert_says(BATCH, "", Verdict::NotChecked, "self.buffered was at");
+    assert_says(BATCH, "size=20", Verdict::Violated, "only 21 actions");
+    assert_says(BATCH, "size=2&fixed=on", Verdict::Verified, "actions");
+}
+
+#[test]
+fn a_backoff_whose_counter_grows_is_told_to_cap_it() {
+    let source = program("is_paid = durable(False)", "self.is_paid = True", "server.is_paid or not client.is_done")
+        .replace(
+            "    def main(self):\n        server.handle('ann')\n",
+            "    is_done = durable(False)
+    def main(self):
+        attempt = 0
+        while not self.is_done:
+            try:
+                server.handle('ann')
+                self.is_done = True
+            except (Timeout, Failed):
+                time.sleep(min(2 ** attempt, 60))
+                attempt += 1
+",
+        );
+    let brief = report_within(&source, "", 4 * STEPS).brief;
+    assert!(brief.change().is_some_and(|it| it.en.contains("attempt = min(attempt + 1, 6)")), "{brief:#?}");
+    assert_eq!(
+        brief_of(&source.replace("attempt += 1", "attempt = min(attempt + 1, 6)"), "").verdict,
+        Verdict::Verified
+    );
 }
 
 #[test]

@@ -77,7 +77,8 @@ impl Obstacle {
                 "第 {line} 行的调用可能得到的响应组合太多。请缩小节点组。"
             ),
             Obstacle::Size | Obstacle::Reduction(_) => {
-                growth(locals).map_or_else(|| largest(locals), |growth| growth.explained(locals))
+                let field = growth(locals).map(|growth| growth.explained(locals));
+                field.or_else(|| growing_local(locals)).unwrap_or_else(|| largest(locals))
             }
         }
     }
@@ -141,6 +142,24 @@ impl Growth {
             "{name} 在第 {line} 行不断变化。如果是重试或重启使它增长，请设置上限，或把更新改为幂等。"
         )
     }
+}
+
+/// A line such as `attempt += 1`, if one run keeps passing it without ever repeating its node's state.
+fn growing_local(locals: &Locals) -> Option<Text> {
+    let module = &locals.design.system.module;
+    let last = locals.states.values().last()?;
+    let mut lines = Vec::new();
+    for (before, input) in std::iter::successors(last.origin, |(id, _)| locals.states[*id].origin).take(ANCESTORS_MAX) {
+        lines.extend(locals.run(before, input, 0).1.lines);
+    }
+
+    let is_repeated = |line: &&u16| lines.iter().filter(|other| other == line).count() >= VALUES_MIN;
+    let (line, name) =
+        lines.iter().filter(is_repeated).find_map(|line| Some((line, module.incremented_local(*line)?)))?;
+    Some(say!(
+        "{name} keeps growing on line {line}. Cap it, as in {name} = min({name} + 1, 6).",
+        "{name} 在第 {line} 行不断增长。请设置上限，如 {name} = min({name} + 1, 6)。"
+    ))
 }
 
 /// The line at which an event resumes the program, or from which a component was called.

@@ -432,6 +432,15 @@ impl Module {
         self.source.lines().nth(usize::from(line).wrapping_sub(1)).unwrap_or_default().trim()
     }
 
+    /// The local that a line raises with `+=`, if it does.
+    pub fn incremented_local(&self, line: u16) -> Option<String> {
+        let is_increment = |[add, store]: &&[Instruction; 2]| {
+            add.at.line == line && matches!((add.op, store.op), (Op::Augmented(Binary::Add), Op::Store(_)))
+        };
+        let [add, _] = self.functions.iter().flat_map(|function| function.code.array_windows()).find(is_increment)?;
+        Some(self.snippet(add.at))
+    }
+
     /// The source text at a location.
     pub(crate) fn snippet(&self, at: Location) -> String {
         let line = self.source.lines().nth(usize::from(at.line).wrapping_sub(1)).unwrap_or_default();

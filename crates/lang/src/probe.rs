@@ -14,7 +14,7 @@ use crate::runtime::value::{Kind, Value};
 use crate::system::{NodeSpec, Snapshot, System};
 use faultline_text::{Text, say};
 use std::sync::OnceLock;
-use std::sync::atomic::{AtomicBool, Ordering::Relaxed};
+use std::sync::atomic::{AtomicBool, AtomicI64, Ordering::Relaxed};
 
 #[derive(Debug)]
 pub struct Probes {
@@ -38,6 +38,14 @@ pub struct ComparisonProbe {
     /// Whether its operands have ever been of types that can be equal.
     is_sound: AtomicBool,
     mismatch: OnceLock<[String; 2]>,
+    /// Those of its operands, if it has compared two integers.
+    integers: OnceLock<(Comparison, [IntegerRange; 2])>,
+}
+
+#[derive(Debug)]
+struct IntegerRange {
+    least: AtomicI64,
+    greatest: AtomicI64,
 }
 
 #[derive(Debug, Default)]
@@ -74,6 +82,21 @@ impl ComparisonProbe {
         if !is_ordering && !self.is_sound.load(Relaxed) && left != Value::None && right != Value::None {
             self.examine(heap, comparison, left, right);
         }
+
+        if let (Value::Int(left), Value::Int(right)) = (left, right) {
+            let only = |number: i64| IntegerRange { least: number.into(), greatest: number.into() };
+            let (_, ranges) = self.integers.get_or_init(|| (comparison, [left, right].map(only)));
+            for (range, number) in ranges.iter().zip([left, right]) {
+                range.least.fetch_min(number, Relaxed);
+                range.greatest.fetch_max(number, Relaxed);
+            }
+        }
+    }
+
+    /// The least and the greatest value of each operand, if it has compared two integers.
+    pub(crate) fn ranges(&self) -> Option<(Comparison, [(i64, i64); 2])> {
+        let (comparison, ranges) = self.integers.get()?;
+        Some((*comparison, ranges.each_ref().map(|it| (it.least.load(Relaxed), it.greatest.load(Relaxed)))))
     }
 
     fn examine(&self, heap: &Heap, comparison: Comparison, left: Value, right: Value) {

@@ -50,12 +50,12 @@ pub fn explained(kind: ChoiceKind) -> Text {
             "除非客户端设置了 CLIENT_FOUND_ROWS，否则 MySQL 只统计 UPDATE 实际修改的行，而 PyMySQL 默认不设置。如果你的客户端设置了，请写 Database(found_rows=True)。",
         ),
         ChoiceKind::LetterCase => Text::new(
-            "MySQL's default collation ignores case and accents. Normalize the string first, as with lower(). If the column has a binary collation, write Database(collation=\"binary\").",
-            "MySQL 默认的排序规则不区分大小写和重音。请先规范化字符串，如使用 lower()。如果该列使用二进制排序规则，请写 Database(collation=\"binary\")。",
+            "MySQL's default collation ignores case and accents. If the strings are meant to be equal, normalize them, as with lower(). If they must differ, give the column a binary collation, and write Database(collation=\"binary\").",
+            "MySQL 默认的排序规则不区分大小写和重音。如果两个字符串本应相同，请先用 lower() 等方法规范化；如果必须区分，请给该列设置二进制排序规则，并写 Database(collation=\"binary\")。",
         ),
         ChoiceKind::Resend => Text::new(
-            "redis-py, Lettuce and Redisson resend a command after a reset by default, although Redis may have run it. Make the step idempotent, as with sadd of an ID instead of incr. If your client never resends, write Redis(resends=False).",
-            "连接重置后，redis-py、Lettuce 和 Redisson 默认会重发命令，即使 Redis 可能已经执行过。请把这一步改为幂等操作，如用 sadd 记录 ID 代替 incr。如果你的客户端不会重发，请写 Redis(resends=False)。",
+            "redis-py, Lettuce and Redisson resend a command after a reset by default, although Redis may have run it. Make the step safe to repeat: add an ID to a set instead of counting, and check a result that only the first attempt gets. If your client never resends, write Redis(resends=False).",
+            "连接重置后，redis-py、Lettuce 和 Redisson 默认会重发命令，即使 Redis 可能已经执行过。请让这一步可以安全地重复：用集合记录 ID 代替计数；只有第一次执行才能得到的结果，要再查询确认。如果你的客户端不会重发，请写 Redis(resends=False)。",
         ),
     }
 }

@@ -28,5 +28,5 @@ fn it_is_lost_with_its_transaction_and_joins_no_later_one() {
         let run = run_of(TRANSFER, &format!("delay=app:update_where:db+{delay}&crash=db@1s&restart=db@2s"));
         assert!(run.trace.applied(0) && violated(&run).is_empty(), "{delay}");
     }
-    assert!(!sampled(TRANSFER, "", STEPS).has_violation());
+    assert_eq!(headline(&sampled(TRANSFER, "", 4 * STEPS).verdicts), Verdict::NoViolationFound);
 }

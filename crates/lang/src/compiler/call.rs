@@ -6,6 +6,7 @@ use super::view::VIEW_AT_TOP_LEVEL;
 use crate::bytecode::{Class, Op, Operands, Site};
 use crate::database::unmodelled;
 use crate::error::{Error, Location, Result};
+use crate::evidence::sightings::Site as SightSite;
 use crate::library::{Component, redis};
 use crate::process::pipeline;
 use crate::runtime::arguments::{AUTONOMOUS, Arguments};
@@ -170,7 +171,7 @@ impl Compiler<'_> {
         };
         self.refer(receiver, method, Some(site), at);
         self.emit_at(at, &[Op::Method(method, site)]);
-        if let ("get", [key, ..], false) = (name, arguments, self.is_library) {
+        if let (Some(_), [key, ..], false) = (SightSite::of_method(name, at), arguments, self.is_library) {
             self.module.lookups.push(Operands { at, names: [key.value.spelt(), receiver.spelt()] });
         }
 

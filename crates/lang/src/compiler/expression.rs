@@ -83,7 +83,12 @@ impl Compiler<'_> {
             Form::Unary(operator, operand) => {
                 self.operation(std::slice::from_ref(operand), at, Op::Unary(*operator))?
             }
-            Form::Binary(operator, operands) => self.operation(&**operands, at, Op::Binary(*operator))?,
+            Form::Binary(operator, operands) => {
+                self.operation(&**operands, at, Op::Binary(*operator))?;
+                if *operator == Binary::And && !self.is_library {
+                    self.module.lookups.push(Operands { at, names: operands.each_ref().map(Expression::spelt) });
+                }
+            }
             Form::Logical(is_or, operands) => {
                 let end = self.label();
                 self.condition(form, &operands[0], end)?;

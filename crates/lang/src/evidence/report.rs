@@ -1,6 +1,6 @@
 //! A property's sightings in words, and the two kinds that show a pass to be empty.
 
-use super::sightings::{Key, Lookup, Sightings, Site, Values};
+use super::sightings::{Affix, Key, Lookup, Sightings, Site, Values};
 use crate::bytecode::{Comparison, Op, Operands};
 use crate::error::Error;
 use crate::lint::warning;
@@ -8,7 +8,7 @@ use crate::runtime::value::Value;
 use crate::system::System;
 use faultline_text::{Text, say};
 
-/// A counter that an invariant compares with a limit, and that has stayed short of it.
+/// A counter that an invariant or a node compares with a limit, and that has stayed short of it.
 pub struct ShortCounter {
     /// As the source spells it.
     pub name: String,
@@ -31,7 +31,7 @@ impl System {
             }
         }
         for (site, lookup) in lookups {
-            clauses.extend(self.operands(*site).map(|operands| lookup.described(&operands.names)));
+            clauses.extend(self.operands(*site).map(|operands| lookup.described(*site, &operands.names)));
         }
 
         // A property such as `not bank.is_overdrawn` compares nothing.
@@ -94,8 +94,12 @@ impl System {
         for (property, probe) in self.module.properties.iter().zip(&self.probes.evidence) {
             for (site, lookup) in &probe.seen().sightings.lookups {
                 let is_missed = !lookup.was_found && lookup.has_changed;
-                let is_test = matches!(site, Site::Compare(..));
-                if !is_missed || (is_test && lookup.sought.iter().any(|key| self.may_forbid(key, &lookup.present))) {
+                let is_test = !matches!(site, Site::Get(_));
+                let is_forbidden = |key: &Key| match site {
+                    Site::Affix(..) => self.can_be_written(&key.text, *site),
+                    _ => is_test && self.may_forbid(key, &lookup.present, *site),
+                };
+                if !is_missed || lookup.sought.iter().any(is_forbidden) {
                     continue;
                 }
                 let Some(Operands { at, names: [_, container] }) = self.operands(*site) else { continue };
@@ -111,8 +115,9 @@ impl System {
                         "请查找程序实际写入的键。如果该键本来就不该出现，请用 not in 判断。",
                     )
                 };
+                let has = if matches!(site, Site::Affix(..)) { "is only ever" } else { "only ever has" };
                 let message = say!(
-                    "{name}() never finds {sought} in {container}, which only ever has {present}. {fix}",
+                    "{name}() never finds {sought} in {container}, which {has} {present}. {fix}",
                     "{name}() 从未在 {container} 中找到 {sought}，其中只出现过 {present}。{}",
                     fix.zh
                 );
@@ -125,7 +130,7 @@ impl System {
     }
 
     /// Whether a broken design could put this key beside the others, so that a property may be there to forbid it.
-    fn may_forbid(&self, key: &Key, present: &[Key]) -> bool {
+    fn may_forbid(&self, key: &Key, present: &[Key], site: Site) -> bool {
         let mut alike = present.iter().filter(|other| other.class == key.class).peekable();
         if alike.peek().is_none() {
             return false;
@@ -136,34 +141,59 @@ impl System {
             return true;
         }
         let is_part_of_one = alike.any(|other| other.text.contains(&key.text));
-        !is_part_of_one && self.is_known_to_nodes(&key.text)
+        !is_part_of_one && self.can_be_written(&key.text, site)
     }
 
-    /// Whether a string is a node's name, or is spelt out in a node's code or at the top level.
-    fn is_known_to_nodes(&self, text: &str) -> bool {
+    /// Whether a string can be put together from digits, the nodes' names, and the strings in their code and at the top level.
+    /// A prefix or a suffix may also be part of one of those.
+    fn can_be_written(&self, text: &str, site: Site) -> bool {
         let heap = self.heap(0);
         let top_level = self.module.functions.last().into_iter().flat_map(|it| &it.code).map(|it| it.op);
-        let mut code = (0..self.nodes.len() as u8).flat_map(|node| self.code_of(node)).chain(top_level);
-        let is_it = |value| matches!(value, Value::Str(_)) && heap.shown(value) == text;
-        self.names.iter().any(|name| name == text)
-            || code.any(|op| matches!(op, Op::Constant(index) if is_it(self.module.constants[usize::from(index)])))
+        let own = (0..self.nodes.len() as u8).filter(|node| self.component(*node).is_none());
+        let mut parts: Vec<&str> = self.names.iter().map(String::as_str).collect();
+        for op in own.flat_map(|node| self.code_of(node)).chain(top_level) {
+            if let Op::Constant(index) = op
+                && let Value::Str(part) = self.module.constants[usize::from(index)]
+            {
+                parts.push(heap.text(part));
+            }
+        }
+
+        // For each length: whether that much of the text can be written.
+        let mut is_reached = vec![false; text.len() + 1];
+        is_reached[0] = true;
+        for (start, letter) in text.char_indices() {
+            if !is_reached[start] {
+                continue;
+            }
+            is_reached[start + 1] |= letter.is_ascii_digit();
+            for part in parts.iter().filter(|part| text[start..].starts_with(*part)) {
+                is_reached[start + part.len()] = true;
+            }
+        }
+        is_reached[text.len()]
+            || matches!(site, Site::Affix(_, Affix::Prefix)) && parts.iter().any(|part| part.starts_with(text))
+            || matches!(site, Site::Affix(_, Affix::Suffix)) && parts.iter().any(|part| part.ends_with(text))
     }
 
     fn operands(&self, site: Site) -> Option<&Operands> {
         match site {
             Site::Compare(_, index) => self.module.comparisons.get(usize::from(index)),
-            Site::Get(at) => self.module.lookups.iter().find(|operands| operands.at == at),
+            Site::Get(at) | Site::Overlap(at) | Site::Affix(at, _) => {
+                self.module.lookups.iter().find(|operands| operands.at == at)
+            }
         }
     }
 }
 
-/// `None` unless the comparison is an ordering.
-fn order(comparison: Comparison, left: i64, right: i64) -> Option<bool> {
+/// A number that tells the outcomes of a comparison apart. A test for equality has one on each side of its constant.
+fn order(comparison: Comparison, left: i64, right: i64) -> Option<i8> {
     match comparison {
-        Comparison::Less => Some(left < right),
-        Comparison::LessOrEqual => Some(left <= right),
-        Comparison::Greater => Some(left > right),
-        Comparison::GreaterOrEqual => Some(left >= right),
+        Comparison::Less => Some((left < right).into()),
+        Comparison::LessOrEqual => Some((left <= right).into()),
+        Comparison::Greater => Some((left > right).into()),
+        Comparison::GreaterOrEqual => Some((left >= right).into()),
+        Comparison::Equal | Comparison::NotEqual => Some(left.cmp(&right) as i8),
         _ => None,
     }
 }
@@ -178,12 +208,18 @@ fn listed(keys: &[Key]) -> String {
 
 impl Values {
     fn has_varied(&self) -> bool {
-        self.range.is_some_and(|(least, greatest)| least < greatest)
+        [self.range, self.lengths].into_iter().flatten().any(|(least, greatest)| least < greatest)
             || self.words.len() + usize::from(self.range.is_some()) > 1
     }
 
     /// `None` if some have no short name.
     fn described(&self, name: &str) -> Option<Text> {
+        if let Some(lengths) = self.lengths {
+            let is_only_containers = self.range.is_none() && self.words.is_empty() && !self.has_others;
+            let lengths = Values { range: Some(lengths), ..Values::default() };
+            return lengths.described(&format!("len({name})")).filter(|_| is_only_containers);
+        }
+
         let range = self.range.map(|(least, greatest)| {
             if least == greatest {
                 say!("{least}", "{least}")
@@ -203,11 +239,15 @@ impl Values {
 }
 
 impl Lookup {
-    fn described(&self, [key, container]: &[String; 2]) -> Text {
+    fn described(&self, site: Site, [key, container]: &[String; 2]) -> Text {
+        let key = match site {
+            Site::Overlap(_) => say!("an element of {key}", "{key} 的元素"),
+            _ => say!("{key}", "{key} "),
+        };
         match (self.was_found, self.was_missed) {
-            (true, true) => say!("{key} was sometimes in {container}", "{key} 有时在 {container} 中"),
-            (true, false) => say!("{key} was always in {container}", "{key} 始终在 {container} 中"),
-            (false, _) => say!("{key} was never in {container}", "{key} 从未出现在 {container} 中"),
+            (true, true) => say!("{key} was sometimes in {container}", "{}有时在 {container} 中", key.zh),
+            (true, false) => say!("{key} was always in {container}", "{}始终在 {container} 中", key.zh),
+            (false, _) => say!("{key} was never in {container}", "{}从未出现在 {container} 中", key.zh),
         }
     }
 }

@@ -22,6 +22,29 @@ pub(crate) enum Site {
     /// With its index among the module's comparisons.
     Compare(Comparison, u16),
     Get(Location),
+    /// Two sets, of which each element of the first is looked up in the second.
+    Overlap(Location),
+    /// A prefix or a suffix, and a string that is tested for it.
+    Affix(Location, Affix),
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Affix {
+    Prefix,
+    Suffix,
+}
+
+impl Site {
+    /// That of a method which looks something up. Its operands are the argument and the receiver.
+    pub fn of_method(name: &str, at: Location) -> Option<Site> {
+        match name {
+            "get" => Some(Site::Get(at)),
+            "intersection" | "isdisjoint" => Some(Site::Overlap(at)),
+            "startswith" => Some(Site::Affix(at, Affix::Prefix)),
+            "endswith" => Some(Site::Affix(at, Affix::Suffix)),
+            _ => None,
+        }
+    }
 }
 
 /// A site's operands in one evaluation.
@@ -45,6 +68,8 @@ pub(super) struct Values {
     pub range: Option<(i64, i64)>,
     /// Booleans, strings and the like, in order.
     pub words: Vec<String>,
+    /// The least and the greatest length of a container.
+    pub lengths: Option<(i64, i64)>,
     /// Whether there were more of those, or any that have no short name.
     pub has_others: bool,
 }
@@ -90,15 +115,38 @@ impl System {
             entry(&mut sightings.fields, (*node, *name)).add(heap, *value);
         }
         for &Sight { site, operands } in sights {
-            let is_lookup = matches!(site, Site::Get(_) | Site::Compare(Comparison::In | Comparison::NotIn, _));
-            if let Some(keys) = heap.keys_of(operands[1]).filter(|_| is_lookup) {
-                entry(&mut sightings.lookups, site).add(heap, operands, &keys);
-                continue;
-            }
-            for (values, operand) in entry(&mut sightings.compared, site).iter_mut().zip(operands) {
-                values.add(heap, operand);
+            let [key, container] = operands;
+            match (site, heap.keys_of(container)) {
+                (Site::Get(_) | Site::Compare(Comparison::In | Comparison::NotIn, _), Some(keys)) => {
+                    entry(&mut sightings.lookups, site).add(heap, operands, &keys)
+                }
+                (Site::Overlap(_), keys) => {
+                    for (element, keys) in heap.contents(key).iter().zip(keys.iter().cycle()) {
+                        entry(&mut sightings.lookups, site).add(heap, [*element, container], keys);
+                    }
+                }
+                (Site::Affix(_, affix), _) => entry(&mut sightings.lookups, site).add_affix(heap, affix, operands),
+                _ => {
+                    for (values, operand) in entry(&mut sightings.compared, site).iter_mut().zip(operands) {
+                        values.add(heap, operand);
+                    }
+                }
             }
         }
+    }
+
+    /// The integers that the nodes' own code has compared so far.
+    pub fn guards(&self) -> Sightings {
+        let mut sightings = Sightings::default();
+        for ((index, probe), operands) in (0..).zip(&self.probes.comparisons).zip(&self.module.comparisons) {
+            if let Some((comparison, ranges)) = probe.ranges()
+                && self.module.property_at(operands.at.line).is_none()
+            {
+                let values = ranges.map(|range| Values { range: Some(range), ..Values::default() });
+                sightings.compared.push((Site::Compare(comparison, index), values));
+            }
+        }
+        sightings
     }
 
     /// What a property has seen so far.
@@ -125,14 +173,19 @@ fn insert<T: Ord>(sorted: &mut Vec<T>, item: T, most: usize) -> bool {
     true
 }
 
+fn widen(range: &mut Option<(i64, i64)>, number: i64) {
+    let (least, greatest) = range.unwrap_or((number, number));
+    *range = Some((least.min(number), greatest.max(number)));
+}
+
 impl Values {
     fn add(&mut self, heap: &Heap, value: Value) {
+        if let Some(keys) = heap.keys_of(value) {
+            return widen(&mut self.lengths, keys.len() as i64);
+        }
+
         let has_name = match value.unmarked() {
-            Value::Int(number) => {
-                let (least, greatest) = self.range.unwrap_or((number, number));
-                self.range = Some((least.min(number), greatest.max(number)));
-                return;
-            }
+            Value::Int(number) => return widen(&mut self.range, number),
             Value::Str(text) => !heap.text(text).contains(ID_MARK) && !has_id(heap.text(text)),
             other => matches!(other, Value::None | Value::Bool(_) | Value::Node(_) | Value::Member { .. }),
         };
@@ -141,7 +194,8 @@ impl Values {
 
     /// Its only value, if that is an integer.
     pub fn constant(&self) -> Option<i64> {
-        let (least, greatest) = self.range.filter(|_| self.words.is_empty() && !self.has_others)?;
+        let (least, greatest) =
+            self.range.filter(|_| self.words.is_empty() && self.lengths.is_none() && !self.has_others)?;
         (least == greatest).then_some(least)
     }
 }
@@ -167,6 +221,23 @@ impl Lookup {
         insert(&mut self.sought, Key::of(heap, key), KEYS_MAX);
         for present in keys.iter().take(KEYS_MAX) {
             insert(&mut self.present, Key::of(heap, *present), KEYS_MAX);
+        }
+    }
+
+    /// The strings that are tested take the place of a container's keys.
+    fn add_affix(&mut self, heap: &Heap, affix: Affix, [sought, tested]: [Value; 2]) {
+        // In doubt, as with a tuple of prefixes, it counts as found.
+        let is_found = match (affix, heap.plain(sought), heap.plain(tested)) {
+            (Affix::Prefix, Value::Str(part), Value::Str(whole)) => heap.text(whole).starts_with(heap.text(part)),
+            (Affix::Suffix, Value::Str(part), Value::Str(whole)) => heap.text(whole).ends_with(heap.text(part)),
+            _ => true,
+        };
+        self.was_found |= is_found;
+        self.was_missed |= !is_found;
+        if !self.was_found {
+            self.has_changed = true;
+            insert(&mut self.sought, Key::of(heap, sought), KEYS_MAX);
+            insert(&mut self.present, Key::of(heap, tested), KEYS_MAX);
         }
     }
 }

@@ -27,9 +27,16 @@ impl Writes {
         let mut has_counters = false;
         for (_, function) in &class.methods {
             let mut directions = (false, false);
+            // The locals that the field has been copied to.
+            let mut copies = Vec::new();
             for statement in module.functions[usize::from(*function)].code.split(|it| matches!(it.op, Op::Line(_))) {
                 let ops: Vec<Op> = statement.iter().map(|it| it.op).collect();
-                let reads = ops.contains(&Op::Field(field));
+                let reads = ops.contains(&Op::Field(field)) || copies.iter().any(|copy| ops.contains(&Op::Load(*copy)));
+                if let [.., Op::Field(read), Op::Store(local)] = ops[..]
+                    && read == field
+                {
+                    copies.push(local);
+                }
                 let adds = ops.iter().any(|op| matches!(op, Op::Augmented(Binary::Add) | Op::Binary(Binary::Add)));
                 has_counters |= reads && adds && ops.contains(&Op::SetIndex);
 

@@ -7,7 +7,6 @@ class Redis(Node):
     expires = {}
     _is_watching = False
     appendfsync = "everysec"
-    resends = True
 
     def main(self):
         if not restarted():

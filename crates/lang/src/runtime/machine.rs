@@ -6,7 +6,7 @@ use super::heap::Heap;
 use super::thread::Thread;
 use super::value::{Kind, Value};
 use super::{logging, methods};
-use crate::bytecode::{Class, Instruction, Module, Op, Symbol};
+use crate::bytecode::{Binary, Class, Instruction, Module, Op, Symbol};
 use crate::error::Location;
 use crate::evidence::sightings::{SIGHTS_MAX, Sight, Site as SightSite};
 use crate::probe::ComparisonProbe;
@@ -181,6 +181,10 @@ impl Machine<'_> {
                 let right = thread.pop();
                 let left = thread.pop();
                 match op {
+                    Op::Binary(Binary::And) if heap.kind(left) == Some(Kind::Set) => {
+                        note(&mut self.sights, SightSite::Overlap(thread.location(self.module)), [left, right]);
+                        heap.binary(Binary::And, left, right)?
+                    }
                     Op::Binary(operator) => heap.binary(operator, left, right)?,
                     Op::Augmented(operator) => heap.augmented(operator, left, right)?,
                     Op::Compare(comparison, probe) => {
@@ -399,8 +403,10 @@ impl<'a> Machine<'a> {
             return Ok(Some(Trap::Call { receiver, method, arguments, line: thread.location(module).line }));
         }
 
-        if let ("get", Some(key), Some(_)) = (name, arguments.positional.first(), &self.sights) {
-            note(&mut self.sights, SightSite::Get(thread.location(module)), [*key, receiver]);
+        if let (Some(_), Some(key)) = (&self.sights, arguments.positional.first())
+            && let Some(site) = SightSite::of_method(name, thread.location(module))
+        {
+            note(&mut self.sights, site, [*key, receiver]);
         }
         thread.stack.push(heap.method(module, receiver, name, arguments)?);
         Ok(None)

@@ -18,7 +18,6 @@ const REPLICA_OF: usize = 3;
 const PEER: usize = 4;
 const EXPIRES: usize = 5;
 const APPENDFSYNC: usize = 7;
-const RESENDS: usize = 8;
 const TO: usize = 1;
 const REDELIVER: usize = 2;
 const DEAD_LETTERS: usize = 5;
@@ -55,8 +54,7 @@ fn redis(module: &Module, heap: &Heap, nodes: &mut [NodeSpec], values: &mut [Vec
         );
     }
     spec.syncs_in_background = spec.fields[DATA].is_durable && policy == "everysec";
-    spec.has_resends = heap.truth(values[node][RESENDS]);
-    for field in [ROLE, PERSIST, APPENDFSYNC, REPLICA_OF, EXPIRES, RESENDS] {
+    for field in [ROLE, PERSIST, APPENDFSYNC, REPLICA_OF, EXPIRES] {
         spec.fields[field].is_shown = false;
     }
 

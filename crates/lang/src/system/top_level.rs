@@ -72,6 +72,7 @@ impl<'a> TopLevel<'a> {
         let field = |name, is_durable| Field { name, is_durable, is_shown: !module.name(name).starts_with('_') };
         let mut fields: Vec<Field> = fields.iter().map(|declared| field(declared.name, declared.is_durable)).collect();
         let mut settings = Vec::new();
+        let mut has_resends = *component == Some(Component::Redis);
         for (keyword, value) in keywords {
             let text = module.name(*keyword);
             match (component, fields.iter().position(|field| field.name == *keyword)) {
@@ -79,6 +80,7 @@ impl<'a> TopLevel<'a> {
                     fields.push(field(*keyword, true));
                     values.push(*value);
                 }
+                (Some(Component::Redis), None) if text == "resends" => has_resends = heap.truth(*value),
                 (Some(Component::Database), _) if options.contains(&text) => settings.push((*keyword, *value)),
                 (Some(Component::Database), _) => {
                     return Err(Exception::fatal(database::unmodelled::option(text, heap.kind(*value))));
@@ -119,7 +121,7 @@ impl<'a> TopLevel<'a> {
                 schema: schema.clone(),
                 dialect: dialect.unwrap_or_default(),
                 syncs_in_background: false,
-                has_resends: false,
+                has_resends,
             });
             self.values.push(values.clone());
         }

@@ -4,6 +4,7 @@ use super::exceptions::Stated;
 use super::search::Search;
 use crate::verdicts::{Verdict, Verdicts};
 use faultline_lang::ShortCounter;
+use faultline_scenario::program::NO_ERRORS;
 use faultline_text::{Text, say};
 
 /// The most clauses in a sentence about one property, and in that about all.
@@ -42,7 +43,7 @@ impl Search {
         (!evidence.is_empty()).then(|| say!("In the search, {clauses}.", "搜索中，{}。", clauses.zh))
     }
 
-    /// An invariant's counter that was still on its way to its limit when a bound stopped it.
+    /// A counter of an invariant or of a node that was still on its way to its limit when a bound stopped it.
     pub(super) fn short_counter(&self, index: usize) -> Option<ShortCounter> {
         let system = self.setup.system().filter(|_| self.setup.is_invariant(index))?;
         let position = self.setup.position(index);
@@ -59,8 +60,15 @@ impl Search {
             _ => None,
         };
         let under_load = || system.short_counter(&seen, Some(&self.load.system()?.sightings(position)));
+        // The proof has not run the code beyond such a limit.
+        let has_own_code = self.setup.properties[index].id != NO_ERRORS;
+        let guard =
+            || system.short_counter(&system.guards(), Some(&self.load.system().filter(|_| has_own_code)?.guards()));
         let is_cut_off = self.tally.truncated.as_ref().is_some_and(|runs| runs.is_bound) && !self.is_verified();
-        under_load().or(beyond_proof).or_else(|| system.short_counter(&seen, None).filter(|_| is_cut_off))
+        under_load()
+            .or(beyond_proof)
+            .or_else(guard)
+            .or_else(|| system.short_counter(&seen, None).filter(|_| is_cut_off))
     }
 
     /// What to change, if a property is not checked for such a counter.

@@ -8,7 +8,7 @@ use faultline_program::System;
 use faultline_program::preemption::is_database;
 use faultline_sim::network::NodeSet;
 use faultline_sim::trace::{NodeId, StepKind};
-use faultline_text::{Text, say};
+use faultline_text::{Text, counted, say};
 use std::collections::BTreeSet;
 
 /// The proof that a property's row states.
@@ -21,9 +21,9 @@ pub(super) enum Stated<'a> {
 
 /// What has cut off runs in one or several proofs.
 #[derive(Default)]
-pub(super) struct Exceptions<'a> {
+pub(super) struct Exceptions {
     /// Phrases that follow "with".
-    bounds: Vec<&'a Text>,
+    bounds: Vec<Text>,
     pub has_races: bool,
     exclusions: Vec<Exclusion>,
 }
@@ -41,7 +41,7 @@ pub(super) struct Exposure {
     database_clients: NodeSet,
 }
 
-impl Exceptions<'_> {
+impl Exceptions {
     pub fn is_empty(&self) -> bool {
         self.bounds.is_empty() && !self.has_races && self.exclusions.is_empty()
     }
@@ -75,7 +75,7 @@ impl Exceptions<'_> {
     }
 
     fn bounds(&self) -> Option<Text> {
-        let en = Text::list(self.bounds.iter().copied().cloned());
+        let en = Text::list(self.bounds.iter().cloned());
         let zh = self.bounds.iter().map(|bound| &*bound.zh).collect::<Vec<_>>().join("，");
         (!self.bounds.is_empty()).then(|| say!("{en}", "{zh}"))
     }
@@ -146,7 +146,7 @@ impl Search {
     }
 
     /// Those of all these proofs, each once.
-    pub(super) fn exceptions<'a>(&self, proofs: &[Stated<'a>]) -> Exceptions<'a> {
+    pub(super) fn exceptions(&self, proofs: &[Stated]) -> Exceptions {
         let mut all = Exceptions::default();
         for proof in proofs {
             let faults = match *proof {
@@ -157,7 +157,7 @@ impl Search {
                     proof.faults
                 }
                 Stated::Untimed(proof) => {
-                    let mut bounds: Vec<&Text> = proof.conditions.iter().collect();
+                    let mut bounds = proof.conditions.clone();
                     bounds.retain(|bound| !all.bounds.contains(bound));
                     all.bounds.append(&mut bounds);
                     self.setup.space.budget.in_all()
@@ -169,12 +169,21 @@ impl Search {
     }
 
     /// The same for the verdict's sentence. It names late tasks even where the assumptions rule them out as pauses,
-    /// because an author who assumes no pauses has not chosen that bound.
-    pub(super) fn stated_exceptions<'a>(&self, proofs: &[Stated<'a>]) -> Exceptions<'a> {
+    /// because an author who assumes no pauses has not chosen that bound. Nor has one who states no number of actions.
+    pub(super) fn stated_exceptions(&self, proofs: &[Stated]) -> Exceptions {
         let mut all = self.exceptions(proofs);
         let has_tasks = proofs.iter().any(|proof| matches!(proof, Stated::Timed(proof) if proof.has_tasks));
         if has_tasks && !all.exclusions.contains(&Exclusion::StalledTasks) {
             all.exclusions.push(Exclusion::StalledTasks);
+        }
+
+        let space = &self.setup.space;
+        let is_timed = proofs.iter().any(|proof| matches!(proof, Stated::Timed(_)));
+        let has_own_bound = proofs.iter().any(|proof| matches!(proof, Stated::Untimed(proof) if proof.counts_faults));
+        if is_timed && !has_own_bound && self.setup.defaults.has_actions() && space.free_actions > 0 {
+            let count = space.free_actions;
+            let actions = counted(count.into(), "action");
+            all.bounds.push(say!("at most {actions}", "最多有 {count} 个动作"));
         }
         all
     }
