@@ -3,7 +3,7 @@
 #[path = "support/command.rs"]
 mod command;
 
-use faultline_cli::{FINE, VIOLATED};
+use faultline_cli::{FINE, INCOMPLETE, VIOLATED};
 
 #[track_caller]
 fn run(line: &str, expected: i32) -> String {
@@ -66,7 +66,7 @@ fn a_load_test_sends_every_request() {
 #[test]
 fn mutation_finds_that_the_idempotency_key_is_needed() {
     assert!(
-        run("mutate 1/own?send-key=on --steps 5000", NOT_CHECKED)
+        run("mutate 1/own?send-key=on --steps 5000", INCOMPLETE)
             .contains("with SEND_KEY off: “The card is charged at most once” is violated")
     );
 }

@@ -54,7 +54,7 @@ class Client(Node):
         redis.set('k', 1, px=seconds(10))
         {steps}
         self.holds = {claim}
-client, redis = Client(), Redis(persist=True, appendfsync='always')
+client, redis = Client(), Redis(persist=True, appendfsync='always', resends=False)
 assume(faults=1, reliable=[client], clocks='synchronized')
 @always
 def claim():

@@ -27,8 +27,8 @@ class Consumer(Node):
         self.events.add(message)
         redis.zadd("board", {message[1]: sum(points for id, player, points in self.events if player == message[1])})
 
-# Expected: scores-converge
-# Marks the event, and then increments.
+# Expected: never-inflated
+# Marks the event, and then increments. A resent INCR counts twice.
 class Consumer(Node):
     def consume(self, message):
         id, player, points = message

@@ -434,11 +434,11 @@ impl Module {
 
     /// The local that a line raises with `+=`, if it does.
     pub fn incremented_local(&self, line: u16) -> Option<String> {
-        let is_increment = |[add, store]: &&[Instruction; 2]| {
-            add.at.line == line && matches!((add.op, store.op), (Op::Augmented(Binary::Add), Op::Store(_)))
+        let is_increment = |pair: &&[Instruction]| {
+            pair[0].at.line == line && matches!((pair[0].op, pair[1].op), (Op::Augmented(Binary::Add), Op::Store(_)))
         };
-        let [add, _] = self.functions.iter().flat_map(|function| function.code.array_windows()).find(is_increment)?;
-        Some(self.snippet(add.at))
+        let pair = self.functions.iter().flat_map(|function| function.code.windows(2)).find(is_increment)?;
+        Some(self.snippet(pair[0].at))
     }
 
     /// The source text at a location.

@@ -93,7 +93,7 @@ impl System {
         let mut warnings = Vec::new();
         for (property, probe) in self.module.properties.iter().zip(&self.probes.evidence) {
             for (site, lookup) in &probe.seen().sightings.lookups {
-                let is_missed = !lookup.was_found && lookup.has_changed;
+                let is_missed = lookup.was_missed && !lookup.was_found && lookup.has_changed;
                 let is_test = !matches!(site, Site::Get(_));
                 let is_forbidden = |key: &Key| match site {
                     Site::Affix(..) => self.can_be_written(&key.text, *site),

@@ -120,9 +120,11 @@ impl System {
                 (Site::Get(_) | Site::Compare(Comparison::In | Comparison::NotIn, _), Some(keys)) => {
                     entry(&mut sightings.lookups, site).add(heap, operands, &keys)
                 }
-                (Site::Overlap(_), keys) => {
-                    for (element, keys) in heap.contents(key).iter().zip(keys.iter().cycle()) {
-                        entry(&mut sightings.lookups, site).add(heap, [*element, container], keys);
+                (Site::Overlap(_), Some(keys)) => {
+                    let lookup = entry(&mut sightings.lookups, site);
+                    lookup.note_change(heap, container);
+                    for element in heap.contents(key) {
+                        lookup.add(heap, [*element, container], &keys);
                     }
                 }
                 (Site::Affix(_, affix), _) => entry(&mut sightings.lookups, site).add_affix(heap, affix, operands),
@@ -214,13 +216,17 @@ impl Lookup {
             return;
         }
 
-        if !self.has_changed {
-            let packed = heap.pack(&[container], Destination::Storage).unwrap_or_default();
-            self.has_changed = *self.first_container.get_or_insert_with(|| packed.clone()) != packed;
-        }
+        self.note_change(heap, container);
         insert(&mut self.sought, Key::of(heap, key), KEYS_MAX);
         for present in keys.iter().take(KEYS_MAX) {
             insert(&mut self.present, Key::of(heap, *present), KEYS_MAX);
+        }
+    }
+
+    fn note_change(&mut self, heap: &Heap, container: Value) {
+        if !self.has_changed && !self.was_found {
+            let packed = heap.pack(&[container], Destination::Storage).unwrap_or_default();
+            self.has_changed = *self.first_container.get_or_insert_with(|| packed.clone()) != packed;
         }
     }
 
