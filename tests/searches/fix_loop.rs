@@ -193,22 +193,12 @@ fn follow(state: &State, property: &str) -> State {
 }
 
 #[test]
-fn a_consumer_is_led_to_idempotent_processing_and_not_back_to_its_bug() {
+fn a_fix_that_has_not_met_every_single_fault_is_not_said_to_survive() {
     let state = checked("1/kafka-consumer-commit-before?view=search");
     assert_eq!(offer(&state, "no-loss"), Some(("Commit after processing", FixStatus::Partial)));
 
     let state = follow(&state, "no-loss");
-    assert_eq!(offer(&state, "no-duplicates"), Some(("Make processing idempotent", FixStatus::Survives)));
-
-    let state = follow(&state, "no-duplicates");
-    assert!([offer(&state, "no-loss"), offer(&state, "no-duplicates")] == [None, None]);
-}
-
-#[test]
-fn a_survivor_replaces_the_first_candidate() {
-    let state = search_briefly(&page("1/kafka-consumer-calm?crash=consumer1@3s&until=55s&view=search"));
-    assert_eq!(offer(&state, "no-duplicates"), Some(("Commit before processing", FixStatus::Checking)));
-    assert_eq!(offer(&check_fixes(state), "no-duplicates"), Some(("Make processing idempotent", FixStatus::Survives)));
+    assert_eq!(offer(&state, "no-duplicates"), Some(("Make processing idempotent", FixStatus::NotChecked)));
 }
 
 #[test]
@@ -326,6 +316,29 @@ fn a_fix_is_not_checked_after_a_cancelled_search_or_a_lost_worker() {
 
 mod release {
     use super::*;
+
+    /// Enough for every single fault of the Kafka consumer.
+    const STEPS: u64 = 1_000_000;
+
+    #[test]
+    #[ignore = "release"]
+    fn a_consumer_is_led_to_idempotent_processing_and_not_back_to_its_bug() {
+        let (_, state) = apply_fix(&checked("1/kafka-consumer-commit-before?view=search"), Some("no-loss"));
+        let state = check_fixes(search_within(&state, STEPS));
+        assert_eq!(offer(&state, "no-duplicates"), Some(("Make processing idempotent", FixStatus::Survives)));
+
+        let state = follow(&state, "no-duplicates");
+        assert!([offer(&state, "no-loss"), offer(&state, "no-duplicates")] == [None, None]);
+    }
+
+    #[test]
+    #[ignore = "release"]
+    fn a_survivor_replaces_the_first_candidate() {
+        let state = search_within(&page("1/kafka-consumer-calm?crash=consumer1@3s&until=55s&view=search"), STEPS);
+        assert_eq!(offer(&state, "no-duplicates"), Some(("Commit before processing", FixStatus::Checking)));
+        let survivor = Some(("Make processing idempotent", FixStatus::Survives));
+        assert_eq!(offer(&check_fixes(state), "no-duplicates"), survivor);
+    }
 
     /// Applies the fixes that are offered for a property, and returns the final link and verdict.
     fn fixed(link: &str, property: &str) -> (String, Option<Verdict>) {
