@@ -225,6 +225,7 @@ fn a_backoff_whose_counter_grows_is_told_to_cap_it() {
 ",
         );
     let brief = report_within(&source, "", 4 * STEPS).brief;
+    assert!(brief.scope[0].en.contains("max_downtime=seconds(1)"), "{brief:#?}");
     assert!(brief.change().is_some_and(|it| it.en.contains("attempt = min(attempt + 1, 6)")), "{brief:#?}");
     assert_eq!(
         brief_of(&source.replace("attempt += 1", "attempt = min(attempt + 1, 6)"), "").verdict,

@@ -92,7 +92,7 @@ fn a_narrower_proof_is_reported_before_the_search_ends_and_its_assumptions_give_
     let source = tuning("webhook-credits-twice.py");
     let request = Request { steps_max: 100_000, ..Request::of(&link_of(&source, "fix=on")) };
     let mut search = Search::new(&request, KNOWN).expect("a search");
-    while search.provisional_result().is_none() {
+    while !search.provisional_result().is_some_and(|it| it.en.starts_with("Verified only with")) {
         assert!(!search.advance(1_000), "{:#?}", search.report().brief);
     }
     assert!(search.report().summary.en.contains("So far: Verified only with assume("));

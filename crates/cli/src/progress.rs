@@ -33,14 +33,14 @@ pub(super) fn finish(search: &mut dyn Search) {
 /// The same with a time limit. Returns whether the search has ended by itself.
 pub(super) fn finish_in_time(search: &mut dyn Search, is_out_of_time: &dyn Fn() -> bool) -> bool {
     let progress = Progress::start();
-    let mut has_reported = false;
+    let mut reported = None;
     while !is_out_of_time() {
         if search.advance(STEPS_PER_CLOCK_CHECK) {
             return true;
         }
-        if !has_reported && let Some(result) = search.provisional_result() {
-            has_reported = true;
+        if let Some(result) = search.provisional_result().filter(|result| reported.as_ref() != Some(result)) {
             progress.keep(&format!("So far: {result}"));
+            reported = Some(result);
         }
         progress.show_effort(search.effort());
     }

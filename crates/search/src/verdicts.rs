@@ -66,7 +66,7 @@ pub struct Verdicts {
 pub const ASSUMPTIONS: Text = Text::new("Assumptions", "假设");
 pub const NOT_MODELLED: Text = Text::new("Not modelled", "未建模");
 pub const NOT_CHECKED: Text = Text::new("Not checked", "未检查");
-pub(crate) const ANY_FAULTS: Text = Text::new("verified for any number of faults", "任意次故障下均已验证");
+const ANY_FAULTS: Text = Text::new("verified for any number of faults", "任意次故障下均已验证");
 pub const BEYOND: Text = Text::new("Beyond its assumptions", "超出假设的情况");
 
 impl Verdict {

@@ -19,7 +19,7 @@ const EXAMPLES = [
   ["pay.py?send-key=on", "The card is charged at most once"],
 ];
 
-const PROVISIONAL = /Provisional result/;
+const PROVISIONAL = /So far: /;
 const PROVED = /^verified/;
 
 /**

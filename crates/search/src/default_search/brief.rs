@@ -371,7 +371,7 @@ fn refusal(error: &InputError, verdicts: &Verdicts) -> Brief {
     Brief { scope, next: Some(NextStep::Change(error.advice())), ..Brief::new(Verdict::NotChecked, result) }
 }
 
-fn proved_faults(is_unlimited: bool, count: u8) -> Text {
+pub(super) fn proved_faults(is_unlimited: bool, count: u8) -> Text {
     let faults = counted(count.into(), "fault");
     match count {
         _ if is_unlimited => Text::new("for any number of faults", "发生任意次故障"),

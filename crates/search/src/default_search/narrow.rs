@@ -48,7 +48,11 @@ impl Narrower {
 
         let unlimited = arguments.len();
         let assumptions = &mut narrow.assumptions;
-        for (name, limit) in [("max_pause", &mut assumptions.pause_max), ("max_delay", &mut assumptions.delay_max)] {
+        for (name, limit) in [
+            ("max_pause", &mut assumptions.pause_max),
+            ("max_delay", &mut assumptions.delay_max),
+            ("max_downtime", &mut assumptions.downtime_max),
+        ] {
             if let Some(wait) = wait.filter(|wait| limit.is_none_or(|limit| limit > *wait)) {
                 let millis = wait.as_micros().div_ceil(1_000);
                 *limit = Some(Span::millis(millis));

@@ -65,10 +65,7 @@ impl Search {
 
         let Narrower { call, has_limits, .. } = Narrower::of(space, checker.shortest_wait())?;
         Some(if has_limits {
-            say!(
-                "Try {call}, which leaves out longer pauses and delays.",
-                "可以试试 {call}，但证明不再覆盖更长的停顿和延迟。"
-            )
+            say!("Try {call}, which leaves out longer outages.", "可以试试 {call}，但证明不再覆盖更长时间的故障。")
         } else {
             say!("Try {call}.", "可以试试 {call}。")
         })

@@ -1,12 +1,14 @@
 //! The result of the default search, as every front end shows it.
 
+use super::brief::proved_faults;
 use super::coverage::Coverage;
 use super::exceptions::Stated;
 use super::search::Search;
 use crate::Search as _;
 use crate::brief::Brief;
 use crate::fault_injection::{Counterexample, Found};
-use crate::verdicts::{ANY_FAULTS, Row, Verdicts};
+use crate::verdicts::Verdicts;
+use faultline_check::PropertyKind;
 use faultline_scenario::program::NO_ERRORS;
 use faultline_scenario::words::Words;
 use faultline_sim::sorted::sort_by_key;
@@ -121,7 +123,7 @@ impl Search {
         let summary = match self.status {
             Status::Searching => {
                 let before = already_line(&already);
-                let progress = self.progress(&verdicts);
+                let progress = self.progress();
                 say!("{before}{progress}", "{}{}", before.zh, progress.zh)
             }
             _ => brief.summary(),
@@ -163,7 +165,7 @@ impl Search {
     }
 
     /// The line while the search runs. It names a proof at once, since the other stages may take much longer.
-    fn progress(&self, verdicts: &Verdicts) -> Text {
+    fn progress(&self) -> Text {
         let running = self.statistics().filter(|checker| checker.end.is_none());
         let activity = match running.map(|checker| checker.states).or(self.any_faults.states()).map(grouped) {
             Some(states) => {
@@ -175,29 +177,42 @@ impl Search {
             }
         };
 
-        if let Some(result) = self.narrow_result() {
-            return say!("{activity} So far: {result}", "{}初步结果：{}", activity.zh, result.zh);
+        match self.proof_so_far() {
+            Some(result) => say!("{activity} So far: {result}", "{}初步结果：{}", activity.zh, result.zh),
+            None => activity,
+        }
+    }
+
+    /// The first useful proof, with what it leaves out. The rest of the search can still widen or withdraw it.
+    pub(super) fn proof_so_far(&self) -> Option<Text> {
+        if self.has_counterexample() {
+            return None;
+        }
+        self.narrow_result().or_else(|| self.timed_proof_so_far()).or_else(|| self.untimed_proof_so_far())
+    }
+
+    /// Of all the open properties, with at least one fault.
+    fn timed_proof_so_far(&self) -> Option<Text> {
+        let mut proofs = Vec::new();
+        for ((index, property), is_open) in self.setup.properties.iter().enumerate().zip(self.open()) {
+            if is_open && property.kind != PropertyKind::Sometimes {
+                proofs.push(self.proof(index).filter(|proof| proof.faults > 0)?);
+            }
         }
 
-        let mut own = verdicts.rows.iter().take(self.findings.0.len()).enumerate();
-        let proved = own.find_map(|(index, row)| Some((row, Stated::Untimed(self.provisional_proof(index)?))));
-        let Some((Row { title, .. }, proof)) = proved.filter(|(row, _)| row.property != NO_ERRORS) else {
-            return activity;
-        };
-        if self.is_unlimited(proof) {
-            return say!(
-                "{activity} Provisional result: “{title}” is {ANY_FAULTS}.",
-                "{}初步结果：“{}”在{ANY_FAULTS:#}。",
-                activity.zh,
-                title.zh
-            );
-        }
-        say!(
-            "{activity} Provisional result: “{title}” has a proof, which leaves out some runs.",
-            "{}初步结果：“{}”已有证明，但未覆盖所有运行。",
-            activity.zh,
-            title.zh
-        )
+        let faults = proved_faults(false, proofs.iter().map(|proof| proof.faults).min()?);
+        let limits = self.stated_exceptions(&proofs.into_iter().map(Stated::Timed).collect::<Vec<_>>()).clause();
+        Some(say!("Verified {faults}{limits}.", "{faults:#}时已验证{}。", limits.zh))
+    }
+
+    /// Of the first invariant that has one.
+    fn untimed_proof_so_far(&self) -> Option<Text> {
+        let mut own = self.setup.properties.iter().enumerate().filter(|(_, property)| property.id != NO_ERRORS);
+        let (title, proof) =
+            own.find_map(|(index, it)| Some((&it.title, Stated::Untimed(self.provisional_proof(index)?))))?;
+        let faults = proved_faults(self.is_unlimited(proof), self.setup.space.budget.in_all());
+        let limits = self.exceptions(&[proof]).clause();
+        Some(say!("“{title}” is verified {faults}{limits}.", "“{title:#}”在{faults:#}时已验证{}。", limits.zh))
     }
 }
 

@@ -328,7 +328,7 @@ impl crate::Search for Search {
     }
 
     fn provisional_result(&self) -> Option<Text> {
-        self.narrow_result()
+        self.proof_so_far()
     }
 
     fn stop(&mut self) {
