@@ -76,9 +76,14 @@ fn no_sample_refutes_the_proof_of_a_fixed_program_of_the_corpus() {
     assert!(proofs.filter(|faults| *faults >= Some(1)).count() >= 10);
 }
 
-#[test]
-fn no_sample_refutes_the_proof_of_a_built_in_protocol() {
-    let links = CATALOGUE.iter().map(|protocol| Link::of(Scenario::of(*protocol)));
-    let proofs = links.filter_map(|link| assert_no_sample_refutes_a_proof(&link, 800_000, 30_000));
-    assert!(proofs.count() >= 3);
+mod release {
+    use super::*;
+
+    #[test]
+    #[ignore = "release"]
+    fn no_sample_refutes_the_proof_of_a_built_in_protocol() {
+        let links = CATALOGUE.iter().map(|protocol| Link::of(Scenario::of(*protocol)));
+        let proofs = links.filter_map(|link| assert_no_sample_refutes_a_proof(&link, 800_000, 30_000));
+        assert!(proofs.count() >= 3);
+    }
 }

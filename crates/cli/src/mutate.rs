@@ -26,7 +26,7 @@ pub(super) fn command() -> Command {
              A safeguard is a `durable`, a switch that is on, a condition, a retry, an exception handler, a transaction,\n\
              a `wait_until`, or an option such as `for_update`. The link's faults are ignored.\n\
              Exits with 1 if the unchanged program violates a property, and with 3 if a property of it or of a variant is not checked.",
-            &[("See what the fixed payment example relies on", "mutate '1/own?send-key=on' --steps 40000")],
+            &[("Take a quick look at what the fixed payment example relies on (exits with 3)", "mutate '1/own?send-key=on' --steps 5000")],
         ))
 }
 

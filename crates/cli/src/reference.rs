@@ -65,7 +65,8 @@ fn notes(command: &Command) -> String {
 fn examples(text: &str) -> Vec<(String, i32)> {
     let lines: Vec<&str> = text.lines().map(str::trim).collect();
     let example = |pair: &[&str]| {
-        let code = if pair[0].ends_with("(exits with 1)") { VIOLATED } else { FINE };
+        let stated = pair[0].strip_suffix(')').and_then(|comment| comment.rsplit_once("(exits with "));
+        let code = stated.map_or(FINE, |(_, code)| code.parse().unwrap());
         Some((pair[1].strip_prefix("faultline ")?.to_owned(), code))
     };
     lines.windows(2).filter_map(example).collect()
