@@ -2,12 +2,16 @@
 
 import { test } from "node:test";
 import assert from "node:assert/strict";
+import { fileURLToPath } from "node:url";
+import { faultline } from "./lib/command.mjs";
 import { address } from "./lib/laboratory.mjs";
-import { exampleLink } from "./lib/program.mjs";
 import { concluded, openDetails, rows, verdicts, visiting } from "./lib/search.mjs";
 
+// Its proof leaves nothing out, so the search ends at once. One with a database takes minutes on the development site.
+const DESIGN = fileURLToPath(new URL("../programs/designs/one-http-call.py", import.meta.url));
+
 test("an edited assumption is searched, survives a reload, and moves the violation beyond the assumptions", async () => {
-  await visiting(await exampleLink("pay.py"), async (page) => {
+  await visiting((await faultline("link", DESIGN)).output.trim(), async (page) => {
     await page.locator("#default-search").click();
     await rows(page, "violated").first().waitFor();
     await openDetails(page);

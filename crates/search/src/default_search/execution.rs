@@ -149,6 +149,8 @@ impl Setup {
     }
 
     pub fn system(&self) -> Option<&System> {
+        // A search of a protocol in Rust must not load the language's chunk.
+        self.scenario.protocol.source()?;
         Some(ProgramNode::of(&*self.topology.nodes.first()?.node)?.system())
     }
 
