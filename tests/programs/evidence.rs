@@ -123,6 +123,72 @@ fn an_invariant_that_a_crash_keeps_true_checks_nothing() {
     }
 }
 
+/// One seat, which a client books, cancels and books again.
+fn box_office(field: &str, book: &str, cancel: &str, sold: &str) -> String {
+    let own = sold.replace("server.", "self.");
+    format!(
+        "class Client(Node):
+    def main(self):
+        server.book('ann')
+        server.cancel('ann')
+        server.book('bob')
+        sleep(seconds(5))
+        server.book('eve')
+class Server(Node):
+    {field}
+    def book(self, user):
+        if {own} < 1: {book}
+    def cancel(self, user):
+        if {own} > 0: {cancel}
+client, server = Client(), Server()
+assume(faults=1, reliable=client)
+@always
+def holds():
+    return {sold} <= 1
+"
+    )
+}
+
+#[test]
+fn a_cancellation_does_not_excuse_a_seat_that_a_crash_lets_be_booked_again() {
+    for (initial, book, cancel, sold) in [
+        ("set()", "self.sold.add(user)", "self.sold.discard(user)", "len(server.sold)"),
+        ("{}", "self.sold[user] = 1", "self.sold.pop(user, None)", "len(server.sold)"),
+        ("[]", "self.sold.append(user)", "self.sold.pop()", "len(server.sold)"),
+        ("0", "self.sold += 1", "self.sold -= 1", "server.sold"),
+    ] {
+        let source = |field: String| box_office(&format!("sold = {field}"), book, cancel, sold);
+        assert_says(&source(initial.to_owned()), "", Verdict::NotChecked, "erases what server.sold has");
+        for declaration in ["durable", "volatile"] {
+            assert_eq!(brief_of(&source(format!("{declaration}({initial})")), "").verdict, Verdict::Verified, "{book}");
+        }
+    }
+}
+
+#[test]
+fn a_deleted_key_does_not_excuse_a_count_that_redis_loses() {
+    let source = |options: &str| {
+        format!(
+            "class Client(Node):
+    def main(self):
+        redis.set('draft', 'x')
+        redis.delete('draft')
+        for user in ['ann', 'bob']:
+            if redis.scard('winners') == 0:
+                redis.sadd('winners', user)
+            sleep(seconds(5))
+client, redis = Client(), Redis({options})
+assume(faults=1, reliable=client, max_delay=ms(100), max_pause=ms(100))
+@always
+def holds():
+    return len(redis.data.get('winners', [])) <= 1
+"
+        )
+    };
+    assert_says(&source(""), "", Verdict::NotChecked, "erases what redis.data has");
+    assert_eq!(brief_of(&source("persist=True, appendfsync='always'"), "").verdict, Verdict::Verified);
+}
+
 #[test]
 fn what_a_restart_rightly_resets_is_accepted() {
     for (field, change, invariant) in [
@@ -130,6 +196,16 @@ fn what_a_restart_rightly_resets_is_accepted() {
         ("busy = 0", "self.busy += 1; sleep(ms(100)); self.busy -= 1", "server.busy <= 1"),
         ("busy = []", "self.busy.append(user); sleep(ms(100)); self.busy.pop()", "len(server.busy) <= 1"),
         ("seen = set()", "self.seen.add(user)", "len(server.seen) <= 1"),
+        (
+            "busy = 0\n    def enter(self): self.busy += 1\n    def leave(self): self.busy -= 1",
+            "self.enter(); sleep(ms(100)); self.leave()",
+            "server.busy <= 1",
+        ),
+        (
+            "batch = []\n    def flush(self): self.batch.clear()",
+            "self.batch.append(user); sleep(ms(100)); self.flush()",
+            "len(server.batch) <= 1",
+        ),
     ] {
         assert_eq!(brief_of(&once_per_start(field, change, invariant), "").verdict, Verdict::Verified, "{change}");
     }

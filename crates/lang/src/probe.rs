@@ -87,8 +87,13 @@ impl ComparisonProbe {
             let only = |number: i64| IntegerRange { least: number.into(), greatest: number.into() };
             let (_, ranges) = self.integers.get_or_init(|| (comparison, [left, right].map(only)));
             for (range, number) in ranges.iter().zip([left, right]) {
-                range.least.fetch_min(number, Relaxed);
-                range.greatest.fetch_max(number, Relaxed);
+                // Reading is far cheaper than an atomic update, and the range rarely grows.
+                if number < range.least.load(Relaxed) {
+                    range.least.fetch_min(number, Relaxed);
+                }
+                if number > range.greatest.load(Relaxed) {
+                    range.greatest.fetch_max(number, Relaxed);
+                }
             }
         }
     }

@@ -104,7 +104,7 @@ impl Module {
     }
 
     /// The code of these functions, and of the functions and the methods of `classes` that they may call.
-    fn reachable_code(&self, mut unvisited: Vec<u16>, classes: &[Class]) -> Vec<Op> {
+    pub(crate) fn reachable_code(&self, mut unvisited: Vec<u16>, classes: &[Class]) -> Vec<Op> {
         let mut is_visited = vec![false; self.functions.len()];
         let mut code = Vec::new();
 

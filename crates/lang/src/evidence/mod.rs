@@ -27,7 +27,7 @@ use erasures::{Erasures, PendingErasures};
 use faultline_text::{Text, say};
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use tallies::{ErasedTallies, Tallies, Tally};
-use writes::Writes;
+use writes::{Pattern, Writes};
 
 /// A node and the position of one of its fields.
 type Place = (u8, usize);
@@ -101,7 +101,7 @@ impl EvidenceProbe {
                 }
 
                 let writes = Writes::of(module, class, field.name);
-                if property.kind == PropertyKind::Eventually && writes != Writes::Permits {
+                if property.kind == PropertyKind::Eventually && writes.pattern != Pattern::Permits {
                     probe.losable.push((node, index));
                 }
                 if property.kind == PropertyKind::Always && !field.is_durable {

@@ -1,10 +1,13 @@
 //! Finds the invariants that hold only because a crash erases what they count.
 //!
-//! A *tally* is a volatile counter or collection that only accumulates. A run remembers what crashes have erased of each, and
-//! also evaluates the invariant with that added. A collection from which its node ever removes something is no tally, but
-//! describes the present.
+//! A *tally* is a volatile counter or collection that accumulates. A run remembers what crashes have erased of each, and
+//! also evaluates the invariant with that added.
+//!
+//! One that also shrinks may describe the present, as a cache or a set of leases does, and then the erased part is merely out
+//! of date. So it counts only if it is *recounted*: the invariant holds with the erased part, and with what the node has
+//! added since, but not with both. That is a seat which is booked again.
 
-use super::writes::Writes;
+use super::writes::{Pattern, Writes};
 use super::{Observation, Phase, Place};
 use crate::bytecode::Binary;
 use crate::limits;
@@ -18,16 +21,28 @@ use crate::system::{Snapshot, System};
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Tally {
     place: Place,
-    /// Whether its numbers are counts.
-    has_counters: bool,
+    writes: Writes,
+}
+
+/// Tallies with whose erased part an invariant was false.
+#[derive(Debug, PartialEq)]
+struct Blame {
+    tallies: Vec<Place>,
+    is_recounted: bool,
+}
+
+/// What takes the place of a tally.
+#[derive(Clone, Copy, PartialEq)]
+enum Part {
+    Erased,
+    Whole,
 }
 
 /// What all runs so far have shown.
 #[derive(Debug, Default)]
 pub(super) struct Tallies {
     shrunk: Vec<Place>,
-    /// Each set of tallies with whose erased part the invariant was false.
-    blamed: Vec<Vec<Place>>,
+    blamed: Vec<Blame>,
 }
 
 /// For each tally that a crash has reset in this run, the value that it would have had at the latest one.
@@ -36,11 +51,17 @@ pub(super) struct ErasedTallies(Vec<(Tally, Packed)>);
 
 impl Tally {
     pub fn of(place: Place, writes: Writes) -> Option<Tally> {
-        match writes {
-            Writes::Counts => Some(Tally { place, has_counters: true }),
-            Writes::Collects(has_counters) => Some(Tally { place, has_counters }),
-            Writes::Permits | Writes::Assigns => None,
-        }
+        let accumulates = match writes.pattern {
+            Pattern::Counts | Pattern::Collects(_) => true,
+            Pattern::Balances => writes.is_lasting,
+            Pattern::Permits | Pattern::Assigns => false,
+        };
+        accumulates.then_some(Tally { place, writes })
+    }
+
+    /// Whether its numbers are counts.
+    fn has_counters(&self) -> bool {
+        self.writes.pattern != Pattern::Collects(false)
     }
 }
 
@@ -51,24 +72,32 @@ impl ErasedTallies {
             (Some(Phase::Up), Some(before)) => system.note_shrinking(event, before),
             _ => {}
         }
-        if self.0.is_empty() || !event.is_true || !system.is_false_with_tallies(event, &self.0) {
+        let is_false = |erased: &[_]| system.is_false_with_tallies(event, erased, Part::Whole);
+        if self.0.is_empty() || !event.is_true || !is_false(&self.0) {
             return;
         }
 
-        let mut blamed: Vec<_> = self.0.chunks(1).filter(|one| system.is_false_with_tallies(event, one)).collect();
+        let mut blamed: Vec<_> = self.0.chunks(1).filter(|one| is_false(one)).collect();
         if blamed.is_empty() {
             blamed.push(&self.0);
         }
-        let places: Vec<Place> = blamed.into_iter().flatten().map(|(tally, _)| tally.place).collect();
+        let blamed = blamed.concat();
+        let is_recounted = blamed.iter().all(|(tally, _)| tally.writes.is_lasting)
+            && !system.is_false_with_tallies(event, &blamed, Part::Erased);
+
+        let blame = Blame { tallies: blamed.iter().map(|(tally, _)| tally.place).collect(), is_recounted };
         let known = &mut system.probes.evidence[event.property].seen().tallies.blamed;
-        if !known.contains(&places) {
-            known.push(places);
+        if !known.contains(&blame) {
+            known.push(blame);
         }
     }
 
     fn remember(&mut self, system: &System, event: &Observation, before: &Memory) {
         let mut heap = system.heap(limits::STEPS);
-        let Ok(values) = system.with_tallies(&mut heap, event.node, Snapshot::Up(before), &self.0) else { return };
+        let whole = system.with_tallies(&mut heap, event.node, Snapshot::Up(before), &self.0, Part::Whole);
+        let Ok(mut values) = whole else { return };
+        // A key with a TTL would have gone away without the crash too.
+        let Ok(()) = system.expire_all(&mut heap, event.node, &mut values) else { return };
         let reset = system.reset_fields(&mut heap, event.node);
 
         self.0.retain(|(tally, _)| tally.place.0 != event.node);
@@ -93,17 +122,19 @@ impl System {
     pub fn has_tally(&self, property: usize, can_crash: &dyn Fn(u8) -> bool) -> bool {
         let mut heap = self.heap(limits::STEPS);
         let tallies = self.probes.evidence.get(property).map_or(&[][..], |probe| &probe.tallies);
-        tallies.iter().filter(|tally| can_crash(tally.place.0)).any(|Tally { place: (node, field), has_counters }| {
-            let initial = self.reset_fields(&mut heap, *node)[*field];
-            *has_counters || heap.kind(initial).is_some_and(Kind::is_mutable)
+        tallies.iter().filter(|tally| can_crash(tally.place.0)).any(|tally| {
+            let initial = self.reset_fields(&mut heap, tally.place.0)[tally.place.1];
+            tally.has_counters() || heap.kind(initial).is_some_and(Kind::is_mutable)
         })
     }
 
     /// The tallies of these nodes whose loss has kept an invariant true.
     pub(super) fn erased_tallies(&self, property: usize, can_crash: &dyn Fn(u8) -> bool) -> Vec<Place> {
         let Tallies { shrunk, blamed } = &self.probes.evidence[property].seen().tallies;
-        let counts = |place: &Place| can_crash(place.0) && !shrunk.contains(place);
-        blamed.iter().filter(|places| places.iter().all(counts)).min().cloned().unwrap_or_default()
+        let counts = |blame: &&Blame| {
+            blame.tallies.iter().all(|place| can_crash(place.0) && (blame.is_recounted || !shrunk.contains(place)))
+        };
+        blamed.iter().filter(counts).map(|blame| &blame.tallies).min().cloned().unwrap_or_default()
     }
 
     fn note_shrinking(&self, event: &Observation, before: &Memory) {
@@ -118,10 +149,12 @@ impl System {
         let mut heap = self.heap(limits::STEPS);
         let old = self.unpack_fields(&mut heap, event.node, Snapshot::Up(before));
         let new = self.unpack_fields(&mut heap, event.node, (event.snapshot)(event.node));
-        for Tally { place, has_counters } in open {
-            let is_collection = heap.kind(old[place.1]).is_some();
-            if is_collection && matches!(heap.has_shrunk(old[place.1], new[place.1], *has_counters, 0), Ok(true)) {
-                shrunk.push(*place);
+        for tally in open {
+            let [old, new] = [&old, &new].map(|fields| fields[tally.place.1]);
+            let has_shrunk =
+                heap.kind(old).is_some() && matches!(heap.has_shrunk(old, new, tally.has_counters(), 0), Ok(true));
+            if has_shrunk || tally.writes.pattern == Pattern::Balances {
+                shrunk.push(tally.place);
             }
         }
     }
@@ -133,22 +166,27 @@ impl System {
         node: u8,
         snapshot: Snapshot,
         erased: &[(Tally, Packed)],
+        part: Part,
     ) -> Outcome<Vec<Value>> {
         let mut values = self.unpack_fields(heap, node, snapshot);
         let reset = self.reset_fields(heap, node);
-        for (Tally { place: (_, field), has_counters }, packed) in erased.iter().filter(|(it, _)| it.place.0 == node) {
+        for (tally, packed) in erased.iter().filter(|(it, _)| it.place.0 == node) {
+            let field = tally.place.1;
             let erased = heap.unpack(packed)[0];
-            values[*field] = heap.continued([erased, reset[*field], values[*field]], *has_counters, 0)?;
+            values[field] = match part {
+                Part::Erased => erased,
+                Part::Whole => heap.continued([erased, reset[field], values[field]], tally.has_counters(), 0)?,
+            };
         }
         Ok(values)
     }
 
-    fn is_false_with_tallies(&self, event: &Observation, erased: &[(Tally, Packed)]) -> bool {
+    fn is_false_with_tallies(&self, event: &Observation, erased: &[(Tally, Packed)], part: Part) -> bool {
         let mut memories = Vec::new();
         for of_node in erased.chunk_by(|(one, _), (other, _)| one.place.0 == other.place.0) {
             let node = of_node[0].0.place.0;
             let mut heap = self.heap(limits::STEPS);
-            let values = self.with_tallies(&mut heap, node, (event.snapshot)(node), of_node);
+            let values = self.with_tallies(&mut heap, node, (event.snapshot)(node), of_node, part);
             let Ok(memory) = values.and_then(|values| Memory::of_fields(&heap, &values)) else { return false };
             memories.push((node, memory));
         }
