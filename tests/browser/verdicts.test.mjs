@@ -30,7 +30,7 @@ test("an edited assumption is searched, survives a reload, and moves the violati
 });
 
 test("a cancelled search passes nothing", async () => {
-  await visiting("1/raft?view=search", async (page) => {
+  await visiting("1/paxos?view=search", async (page) => {
     await page.waitForFunction(() => document.querySelector("#result progress")?.value > 0);
     await page.locator("#search-stop").click();
     assert.match(await concluded(page), /not checked$/);

@@ -99,16 +99,14 @@ impl Planner {
         }
 
         let target = scope.target(setup, base, &sites);
-        let mut singles: Vec<_> =
-            planner.kinds.iter().flat_map(|kind| target.faults(*kind)).map(|(it, _)| it).collect();
-        if can_finish(setup) {
-            singles.extend(target.initial_partial_partitions());
-        }
+        let mut rare = if can_finish(setup) { target.initial_partial_partitions() } else { Vec::new() };
         if setup.plans_all_lengths && setup.has_database() {
-            singles.extend(target.idle_partitions().into_iter().map(|it| Candidate { is_other_length: true, ..it }));
+            rare.extend(target.idle_partitions().into_iter().map(|it| Candidate { is_other_length: true, ..it }));
         }
 
-        for candidate in singles.into_iter().filter(|it| scope.from.is_none_or(|from| it.begins > from)) {
+        // One kind at a time: a long run has a million candidates, most of which their queues drop.
+        let singles = planner.kinds.clone().into_iter().flat_map(|kind| target.faults(kind)).map(|(it, _)| it);
+        for candidate in singles.chain(rare).filter(|it| scope.from.is_none_or(|from| it.begins > from)) {
             planner.push(setup, candidate);
         }
         planner

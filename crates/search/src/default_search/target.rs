@@ -2,6 +2,7 @@
 
 use super::candidate::Candidate;
 use super::execution::Setup;
+use super::hash_of;
 use super::sites::{Site, rank_of, subject_of};
 use super::source::Source;
 use crate::injection::{Magnitudes, Point};
@@ -57,7 +58,7 @@ impl Target<'_> {
                 let faults = self.setup.injector.faults(source.kind, point, &magnitudes).into_iter();
                 let faults = faults.chain(self.cut_from_receivers(source.kind, site, &magnitudes));
                 let faults = faults.chain(self.session_resets(source.kind, site)).enumerate();
-                for (index, fault) in faults.filter(|(_, fault)| affects(fault, site) && seen.insert(fault.clone())) {
+                for (index, fault) in faults.filter(|(_, fault)| affects(fault, site) && seen.insert(hash_of(fault))) {
                     let penalty = penalty + magnitude_penalty(source.kind, index);
                     all.push((self.candidate(source, fault, site, penalty), site));
                 }
