@@ -90,10 +90,10 @@ for (const [index, id] of scenarios.entries()) {
   test(`the loop in ${id}`, () => visiting(link, (page) => loop(page, index), index % 3 ? laptop : phone));
 }
 
-/** The next fix, once its check has ended with this status. */
+/** The next fix, once its check has ended with this status. That can take several whole searches. */
 async function checkedFix(page, status) {
   const fix = page.locator(`#next-fix[data-status=${status}]`);
-  await fix.waitFor();
+  await fix.waitFor({ timeout: 360_000 });
   return fix;
 }
 
