@@ -226,7 +226,7 @@ fn it_proves_nothing_that_a_rare_run_violates() {
 #[test]
 fn it_reaches_the_sampled_states_of_every_example() {
     for example in EXAMPLES {
-        // An unfinished search has only fewer states. With resent tokens, `lock.py` would not get through its first run.
+        // With resent tokens, `lock.py` has no proof, and so no bounds within which its states are complete.
         let source = example.source.replace("\"always\"), Store()", "\"always\", resends=False), Store()");
         let scenario = fixed(&source).scenario;
         let (proof, views) = explored(&scenario, 1_500_000, &[]);

@@ -87,6 +87,20 @@ fn the_first_line_says_that_only_liveness_lacks_a_proof() {
     assert_eq!(report_within(&fewer, "", 100_000).brief.verdict, Verdict::Verified);
 }
 
+/// Half a million steps take about a second.
+#[test]
+fn the_first_answer_for_a_fix_does_not_wait_for_the_other_stages() {
+    for (file, expected) in [
+        ("job-requeued-while-starting.py", "Verified only with assume(faults=1"),
+        ("lease-unlock-after-expiry.py", "No proof: the design compares clock readings"),
+    ] {
+        let mut search = Search::new(&Request::of(&link_of(&tuning(file), "fix=on")), KNOWN).expect("a search");
+        let says_it =
+            |_| !search.advance(10_000) && search.provisional_result().is_some_and(|it| it.en.contains(expected));
+        assert!((0..50).any(says_it), "{file}: {}", search.report().summary.en);
+    }
+}
+
 #[test]
 fn a_narrower_proof_is_reported_before_the_search_ends_and_its_assumptions_give_it_again() {
     let source = tuning("webhook-credits-twice.py");

@@ -38,7 +38,9 @@ pub(super) fn finish_in_time(search: &mut dyn Search, is_out_of_time: &dyn Fn() 
         if search.advance(STEPS_PER_CLOCK_CHECK) {
             return true;
         }
-        if let Some(result) = search.provisional_result().filter(|result| reported.as_ref() != Some(result)) {
+        if progress.is_due()
+            && let Some(result) = search.provisional_result().filter(|result| reported.as_ref() != Some(result))
+        {
             progress.keep(&format!("So far: {result}"));
             reported = Some(result);
         }
@@ -60,6 +62,10 @@ impl Progress {
     /// `status` is called only if a line is due. It must be short, because a line that wraps cannot be erased.
     pub fn show(&self, status: impl FnOnce() -> String) {
         self.show_at(self.start.elapsed(), status);
+    }
+
+    fn is_due(&self) -> bool {
+        self.terminal.is_some() && self.start.elapsed() >= self.next.get()
     }
 
     /// Shows a line that stays.

@@ -15,6 +15,7 @@ const WORK_PER_TWO_STEPS: u64 = 3;
 /// A smaller budget would not repay the setup.
 const STEPS_MIN: u64 = 1_000;
 const BEGINNING_SHARE: u64 = 64;
+const FIRST_PROOF_SHARE: u64 = 8;
 /// A proof's bounds are widened until one part in this many of its budget is used.
 const REFINEMENT_SHARE: u64 = 2;
 
@@ -52,6 +53,12 @@ impl AnyFaults {
     /// Whether it has done so little that it may go before the sampler. Small proofs end within this time.
     pub fn is_beginning(&self) -> bool {
         self.is_pending() && self.suspect.is_none() && self.work < self.work_max / BEGINNING_SHARE
+    }
+
+    /// Whether it has no proof yet, and has done so little that one would still come within seconds.
+    pub fn may_prove_soon(&self) -> bool {
+        let has_proof = self.proof.as_ref().is_some_and(|proof| !proof.is_narrow);
+        self.is_pending() && self.suspect.is_none() && !has_proof && self.work < self.work_max / FIRST_PROOF_SHARE
     }
 
     /// Whether it is past its beginning, with no suspect and at most a narrow proof.

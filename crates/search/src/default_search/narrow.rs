@@ -7,13 +7,10 @@ use super::exceptions::Stated;
 use super::search::Search;
 use crate::checker::{Checker, Limits, Proof};
 use crate::fault_space::FaultSpace;
-use faultline_check::PropertyKind;
 use faultline_sim::time::Span;
 use faultline_text::{Text, say};
 
-/// It begins once the model checker has used one part in this many of its budget without a proof for one fault.
-const PATIENCE_SHARE: u64 = 64;
-/// Its own budget is one part in this many of the model checker's.
+/// Its budget is one part in this many of the model checker's.
 const SHARE: u64 = 4;
 const SLICE: u64 = 200;
 
@@ -76,12 +73,12 @@ impl NarrowProof {
 }
 
 impl Search {
-    /// After a turn of the model checker.
+    /// It begins if the model checker has had its early turn without a proof for one fault.
     pub(super) fn consider_narrow_proof(&mut self) {
         let Some(checker) = self.checker.as_ref().filter(|_| self.narrow.assumptions.is_none()) else { return };
         let space = &self.setup.space;
         let limits = self.options.checker;
-        let is_slow = checker.is_done() || checker.work() >= limits.work_max / PATIENCE_SHARE;
+        let is_slow = checker.is_done() || checker.work() >= self.early_check_max();
         let applies = self.setup.is_strict && space.budget.in_all() > 0 && checker.can_prove();
         if !is_slow || !applies || !self.lacks_proof(1) || self.is_proved_within_bounds() {
             return;
@@ -104,13 +101,7 @@ impl Search {
 
     /// The narrower assumptions and the proofs, if they verify every property that lacks a proof for one fault.
     pub(super) fn narrow_proofs(&self) -> Option<(&Narrower, Vec<Proof>)> {
-        let results = self.narrow.checker.as_ref().filter(|checker| checker.is_done())?.results();
-        let mut proofs = Vec::new();
-        for ((property, result), is_open) in self.setup.properties.iter().zip(results).zip(self.open()) {
-            if is_open && property.kind != PropertyKind::Sometimes {
-                proofs.push(result.proof.filter(|proof| proof.faults == 1)?);
-            }
-        }
+        let proofs = self.open_proofs(self.narrow.checker.as_ref().filter(|checker| checker.is_done())?, 1)?;
         self.narrow.assumptions.as_ref().filter(|_| self.lacks_proof(1) && !self.has_counterexample()).zip(Some(proofs))
     }
 

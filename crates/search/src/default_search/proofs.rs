@@ -4,6 +4,7 @@ use super::execution::Setup;
 use super::report::Status;
 use super::search::Search;
 use crate::checker::{Checker, End, Proof, Statistics};
+use faultline_check::PropertyKind;
 
 /// The model checker does this much work at a time.
 const CHECKER_SLICE: u64 = 200;
@@ -33,10 +34,26 @@ impl Search {
     /// The checker starts again after the proof for any number of faults, with only the properties that are left.
     pub(super) fn check_early(&mut self) {
         self.check();
-        let work_max = self.options.checker.work_max / EARLY_CHECK_SHARE;
+        let work_max = self.early_check_max();
         if let Some(checker) = self.checker.take_if(|checker| checker.is_done() || checker.work() >= work_max) {
             self.spent.early_check = Some(checker.work());
+            self.early_result = self.early_result_of(&checker);
         }
+    }
+
+    pub(super) fn early_check_max(&self) -> u64 {
+        self.options.checker.work_max / EARLY_CHECK_SHARE
+    }
+
+    /// The proofs of the open properties, if each has one with at least this many faults.
+    pub(super) fn open_proofs(&self, checker: &Checker, faults: u8) -> Option<Vec<Proof>> {
+        let mut proofs = Vec::new();
+        for ((property, result), is_open) in self.setup.properties.iter().zip(checker.results()).zip(self.open()) {
+            if is_open && property.kind != PropertyKind::Sometimes {
+                proofs.push(result.proof.filter(|proof| proof.faults >= faults)?);
+            }
+        }
+        Some(proofs)
     }
 
     /// The proof of a property with the most faults.

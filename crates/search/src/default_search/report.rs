@@ -1,15 +1,11 @@
 //! The result of the default search, as every front end shows it.
 
-use super::brief::proved_faults;
 use super::coverage::Coverage;
-use super::exceptions::Stated;
 use super::search::Search;
 use crate::Search as _;
 use crate::brief::Brief;
 use crate::fault_injection::{Counterexample, Found};
 use crate::verdicts::Verdicts;
-use faultline_check::PropertyKind;
-use faultline_scenario::program::NO_ERRORS;
 use faultline_scenario::words::Words;
 use faultline_sim::sorted::sort_by_key;
 use faultline_text::{Text, say};
@@ -177,42 +173,10 @@ impl Search {
             }
         };
 
-        match self.proof_so_far() {
+        match self.result_so_far() {
             Some(result) => say!("{activity} So far: {result}", "{}初步结果：{}", activity.zh, result.zh),
             None => activity,
         }
-    }
-
-    /// The first useful proof, with what it leaves out. The rest of the search can still widen or withdraw it.
-    pub(super) fn proof_so_far(&self) -> Option<Text> {
-        if self.has_counterexample() {
-            return None;
-        }
-        self.narrow_result().or_else(|| self.timed_proof_so_far()).or_else(|| self.untimed_proof_so_far())
-    }
-
-    /// Of all the open properties, with at least one fault.
-    fn timed_proof_so_far(&self) -> Option<Text> {
-        let mut proofs = Vec::new();
-        for ((index, property), is_open) in self.setup.properties.iter().enumerate().zip(self.open()) {
-            if is_open && property.kind != PropertyKind::Sometimes {
-                proofs.push(self.proof(index).filter(|proof| proof.faults > 0)?);
-            }
-        }
-
-        let faults = proved_faults(false, proofs.iter().map(|proof| proof.faults).min()?);
-        let limits = self.stated_exceptions(&proofs.into_iter().map(Stated::Timed).collect::<Vec<_>>()).clause();
-        Some(say!("Verified {faults}{limits}.", "{faults:#}时已验证{}。", limits.zh))
-    }
-
-    /// Of the first invariant that has one.
-    fn untimed_proof_so_far(&self) -> Option<Text> {
-        let mut own = self.setup.properties.iter().enumerate().filter(|(_, property)| property.id != NO_ERRORS);
-        let (title, proof) =
-            own.find_map(|(index, it)| Some((&it.title, Stated::Untimed(self.provisional_proof(index)?))))?;
-        let faults = proved_faults(self.is_unlimited(proof), self.setup.space.budget.in_all());
-        let limits = self.exceptions(&[proof]).clause();
-        Some(say!("“{title}” is verified {faults}{limits}.", "“{title:#}”在{faults:#}时已验证{}。", limits.zh))
     }
 }
 

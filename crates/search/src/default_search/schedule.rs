@@ -80,6 +80,10 @@ impl Search {
             return Some(Work::Choose);
         }
 
+        if let Some(work) = self.work_towards_first_proof() {
+            return Some(work);
+        }
+
         // Faults beyond the assumptions get an eighth of the plan's steps throughout.
         let has_beyond = self.wants_beyond();
         if has_beyond && self.spent.beyond * 8 < self.planned_steps() {
@@ -215,7 +219,7 @@ impl Search {
         (0..self.findings.0.len()).any(|index| self.proof(index).is_some() || self.provisional_proof(index).is_some())
     }
 
-    fn wants_check(&self) -> bool {
+    pub(super) fn wants_check(&self) -> bool {
         self.checker.as_ref().map_or(self.is_checkable, |checker| !checker.is_done())
     }
 
@@ -241,7 +245,7 @@ impl Search {
         (0..).zip(self.open()).all(|(index, is_open)| !is_open || self.provisional_proof(index).is_some())
     }
 
-    fn checker_work(&self) -> u64 {
+    pub(super) fn checker_work(&self) -> u64 {
         self.checker.as_ref().map_or(0, |checker| checker.work())
     }
 

@@ -11,6 +11,7 @@ use super::long_runs::LongRuns;
 use super::narrow::NarrowProof;
 use super::options::Options;
 use super::planner::{Planner, Scope};
+use super::provisional::EarlyResult;
 use super::races::Races;
 use super::report::Status;
 use super::sampler::{Guided, Sampler};
@@ -64,6 +65,7 @@ pub struct Search {
 
     // What they have learnt.
     pub(super) findings: Findings,
+    pub(super) early_result: Option<EarlyResult>,
     pub(super) durations: Durations,
     pub(super) exposure: Exposure,
     pub(super) tally: Tally,
@@ -194,6 +196,7 @@ impl Search {
             planner: Planner::new(&setup, &base, sources, scope),
             setup,
             findings,
+            early_result: None,
             status: Status::Searching,
             recorded: Vec::new(),
             base,
@@ -328,7 +331,7 @@ impl crate::Search for Search {
     }
 
     fn provisional_result(&self) -> Option<Text> {
-        self.proof_so_far()
+        self.result_so_far()
     }
 
     fn stop(&mut self) {
