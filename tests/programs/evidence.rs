@@ -47,6 +47,13 @@ fn a_pass_says_what_was_seen() {
     let listed = program("users = durable(set())", "self.users.add(user)", "all(server.users)");
     assert_says(&listed, "", Verdict::Verified, "len(server.users) was between 0 and 1");
 
+    let filtered = program(
+        "state = durable({})",
+        "self.state[user] = 'paid' if user == 'bob' else 'new'",
+        "all(it == 'new' for it in server.state.values() if it == 'paid')",
+    );
+    assert_says(&filtered, "", Verdict::Verified, "it was never \"paid\"");
+
     let reset = program("last = 0", "self.last = 1", "server.last <= 1");
     assert_says(&reset, "", Verdict::Verified, "a crash reset server.last");
 }
@@ -79,7 +86,7 @@ fn a_prefix_and_an_intersection_are_lookups_too() {
     }
 
     let right = program(fields, handler, "all(key.startswith('sold:') for key in server.sold)");
-    assert_says(&right, "", Verdict::Verified, "\"sold:\" was always in key");
+    assert_says(&right, "", Verdict::Verified, "\"sold:\" was in key at every lookup");
 }
 
 #[test]
@@ -94,7 +101,7 @@ fn a_property_may_forbid_what_a_broken_design_would_store() {
             "not any(it.startswith('ref') for it in server.seen)",
         ),
     ] {
-        assert_says(&program("seen = durable(set())", handler, invariant), "", Verdict::Verified, "was never in");
+        assert_says(&program("seen = durable(set())", handler, invariant), "", Verdict::Verified, "was never found in");
     }
 }
 
@@ -121,6 +128,29 @@ fn an_invariant_that_a_crash_keeps_true_checks_nothing() {
     ] {
         assert_says(&once_per_start(field, count, invariant), "", Verdict::NotChecked, "erases what server.sent has");
     }
+}
+
+#[test]
+fn a_flag_that_is_set_from_an_erased_record_checks_nothing() {
+    for (initial, condition, record) in [
+        ("False", "self.sent", "self.sent = True"),
+        ("0", "self.sent > 0", "self.sent += 1"),
+        ("set()", "user in self.sent", "self.sent.add(user)"),
+        ("None", "self.sent == user", "self.sent = user"),
+    ] {
+        let source = |field: &str| {
+            let handler = "if not self.is_done: self.is_done = True; self.mail(user)";
+            let mail = format!("def mail(self, user):\n        if {condition}: self.twice = True\n        {record}");
+            let fields = format!("sent = {field}\n    is_done = False\n    twice = durable(False)\n    {mail}");
+            program(&fields, handler, "not server.twice")
+        };
+        assert_says(&source(initial), "", Verdict::NotChecked, "relies on server.sent, which a crash erases");
+        assert_eq!(brief_of(&source(&format!("durable({initial})")), "").verdict, Verdict::Violated, "{record}");
+    }
+
+    let section = "if self.is_busy: self.overlaps = True\n        self.is_busy = True\n        self.is_busy = False";
+    let exclusive = program("is_busy = False\n    overlaps = durable(False)", section, "not server.overlaps");
+    assert_eq!(brief_of(&exclusive, "").verdict, Verdict::Verified);
 }
 
 /// One seat, which a client books, cancels and books again.

@@ -130,6 +130,11 @@ impl ComparisonProbe {
 }
 
 impl PropertyProbe {
+    /// The fields that it reads, unless a run has changed one.
+    pub(crate) fn unchanged_fields(&self) -> Option<&[(u8, Symbol)]> {
+        self.first.get().filter(|_| !self.has_varied.load(Relaxed)).map(|(fields, _)| &fields[..])
+    }
+
     pub fn observe(&self, heap: &Heap, read: &[(u8, Symbol, Value)], result: Value) {
         if !self.has_decided.load(Relaxed) {
             if matches!(result, Value::Bool(_)) || !heap.truth(result) {
@@ -247,7 +252,7 @@ impl System {
             ));
         }
 
-        let (fields, _) = probe.first.get().filter(|_| !probe.has_varied.load(Relaxed))?;
+        let fields = probe.unchanged_fields()?;
         // A correct design never sets a field that only records a violation.
         if lints.flag_properties.contains(name) && fields.iter().any(|(node, field)| self.could_change(*node, *field)) {
             return None;

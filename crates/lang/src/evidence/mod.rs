@@ -4,9 +4,11 @@
 //! | --- | --- | --- |
 //! | [`sightings`] | the values that a property compares or looks up | a lookup never finds anything, or a bound stops a counter short of its limit |
 //! | [`tallies`] | what crashes erase of an invariant's counters and collections | it would be false with that |
+//! | [`flags`] | nothing: it reads the code that sets an invariant's flag | that code relies on a record which a crash erases |
 //! | [`erasures`] | what they erase while a liveness property is false | only that satisfies it |
 
 mod erasures;
+mod flags;
 mod report;
 pub(crate) mod sightings;
 mod tallies;
@@ -164,12 +166,24 @@ impl System {
         let mut warnings = Vec::new();
         for (index, Property { name, at, kind, .. }) in self.module.properties.iter().enumerate() {
             let is_invariant = *kind == PropertyKind::Always;
-            let places =
-                if is_invariant { self.erased_tallies(index, can_crash) } else { self.erased_work(index, can_crash) };
+            let records = if is_invariant { self.erased_records(index, can_crash) } else { Vec::new() };
+            let has_records = !records.is_empty();
+            let places = if has_records {
+                records
+            } else if is_invariant {
+                self.erased_tallies(index, can_crash)
+            } else {
+                self.erased_work(index, can_crash)
+            };
             let Some((node, _)) = places.first() else { continue };
 
             let fields = places.iter().map(|place| self.name_of(*place)).collect::<Vec<_>>().join(", ");
-            let problem = if is_invariant {
+            let problem = if has_records {
+                say!(
+                    "{name}() relies on {fields}, which a crash erases, so it misses what happens again after a restart.",
+                    "{name}() 依赖 {fields}，而宕机会将其清空，因此发现不了重启之后的重复操作。"
+                )
+            } else if is_invariant {
                 say!(
                     "{name}() holds only because a crash erases what {fields} has counted.",
                     "{name}() 之所以成立，只是因为宕机清空了 {fields} 中的记录。"

@@ -25,6 +25,14 @@ impl System {
         let Sightings { compared, lookups, fields } = &seen.sightings;
 
         let mut clauses = Vec::new();
+        for (site, [left, right]) in compared {
+            if let Some(Operands { names: [one, other], .. }) = self.operands(*site)
+                && matches!(site, Site::Compare(Comparison::Equal | Comparison::NotEqual, _))
+                && left.only_word().zip(right.only_word()).is_some_and(|(left, right)| left != right)
+            {
+                clauses.push(say!("{one} was never {other}", "{one} 从未等于 {other}"));
+            }
+        }
         for (site, operands) in compared {
             for (name, values) in self.operands(*site).iter().flat_map(|it| &it.names).zip(operands) {
                 clauses.extend(values.described(name).filter(|_| values.has_varied()));
@@ -212,6 +220,10 @@ impl Values {
             || self.words.len() + usize::from(self.range.is_some()) > 1
     }
 
+    fn only_word(&self) -> Option<&String> {
+        self.words.first().filter(|_| !self.has_varied() && !self.has_others && self.lengths.is_none())
+    }
+
     /// `None` if some have no short name.
     fn described(&self, name: &str) -> Option<Text> {
         if let Some(lengths) = self.lengths {
@@ -246,8 +258,10 @@ impl Lookup {
         };
         match (self.was_found, self.was_missed) {
             (true, true) => say!("{key} was sometimes in {container}", "{}有时在 {container} 中", key.zh),
-            (true, false) => say!("{key} was always in {container}", "{}始终在 {container} 中", key.zh),
-            (false, _) => say!("{key} was never in {container}", "{}从未出现在 {container} 中", key.zh),
+            (true, false) => {
+                say!("{key} was in {container} at every lookup", "{}每次查找时都在 {container} 中", key.zh)
+            }
+            (false, _) => say!("{key} was never found in {container}", "{}从未在 {container} 中找到", key.zh),
         }
     }
 }

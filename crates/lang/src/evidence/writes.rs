@@ -2,6 +2,7 @@
 
 use crate::bytecode::{Binary, Class, Module, Op, Symbol};
 use crate::library::Component;
+use crate::runtime::value::Value;
 
 const ADDING: [&str; 6] = ["add", "append", "extend", "insert", "setdefault", "update"];
 const REMOVING: [&str; 4] = ["clear", "discard", "pop", "remove"];
@@ -24,14 +25,18 @@ pub(super) struct Writes {
     pub pattern: Pattern,
     /// Whether a task can add to it and leave that there, as a booking does. One that fills a buffer also flushes it.
     pub is_lasting: bool,
+    /// Whether it is written, and nothing ever takes that back.
+    pub is_record: bool,
 }
 
 /// What one method does to a field.
 #[derive(Clone, Copy, Default)]
-struct Changes {
+pub(super) struct Changes {
     raises: bool,
     lowers: bool,
     assigns: bool,
+    /// It assigns `None`, `False` or 0.
+    clears: bool,
     adds: bool,
     removes: bool,
     counts_entries: bool,
@@ -45,13 +50,11 @@ impl Writes {
             return Writes {
                 pattern: Pattern::Collects(code.any(|it| it.at.line > 0 && is_increment(it.op))),
                 is_lasting: true,
+                is_record: false,
             };
         }
 
-        let changes = |function: u16| {
-            let code = module.functions[usize::from(function)].code.iter().map(|it| it.op);
-            Changes::of(module, &code.collect::<Vec<_>>(), field)
-        };
+        let changes = |function| Changes::of(module, &module.ops_of(function), field);
         let methods: Vec<Changes> = class.methods.iter().map(|(_, function)| changes(*function)).collect();
         let mut directions = methods.iter().map(|it| (it.raises, it.lowers)).filter(|it| *it != (false, false));
         let pattern = match directions.next() {
@@ -62,7 +65,16 @@ impl Writes {
             Some(_) => Pattern::Counts,
         };
 
-        Writes { pattern, is_lasting: is_lasting(module, class, field) }
+        let is_undone =
+            matches!(pattern, Pattern::Permits | Pattern::Balances) || methods.iter().any(|it| it.clears || it.removes);
+        let is_record = methods.iter().any(Changes::writes) && !is_undone;
+        Writes { pattern, is_lasting: is_lasting(module, class, field), is_record }
+    }
+}
+
+impl Module {
+    pub(super) fn ops_of(&self, function: u16) -> Vec<Op> {
+        self.functions[usize::from(function)].code.iter().map(|it| it.op).collect()
     }
 }
 
@@ -89,7 +101,11 @@ fn is_lasting(module: &Module, class: &Class, field: Symbol) -> bool {
 }
 
 impl Changes {
-    fn of(module: &Module, code: &[Op], field: Symbol) -> Changes {
+    pub fn writes(&self) -> bool {
+        self.raises || self.lowers || self.assigns || self.adds
+    }
+
+    pub fn of(module: &Module, code: &[Op], field: Symbol) -> Changes {
         let mut changes = Changes::default();
         // The locals that the field has been copied to.
         let mut copies = Vec::new();
@@ -116,6 +132,11 @@ impl Changes {
                 [.., Op::Augmented(Binary::Add) | Op::Binary(Binary::Add), _] if reads => changes.raises = true,
                 [.., Op::Augmented(Binary::Subtract) | Op::Binary(Binary::Subtract), _] if reads => {
                     changes.lowers = true
+                }
+                [.., Op::Constant(index), _] => {
+                    let constant = module.constants[usize::from(index)];
+                    changes.assigns = true;
+                    changes.clears |= matches!(constant, Value::None | Value::Bool(false) | Value::Int(0));
                 }
                 _ => changes.assigns = true,
             }
