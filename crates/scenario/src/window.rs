@@ -251,8 +251,8 @@ pub fn told(run: &Run) -> Option<Text> {
         Ending::NodeLimit => {
             let end = exactly(run.trace.end());
             return Some(say!(
-                "Simulated until {end}: the program reached a limit of the simulator.",
-                "已模拟到 {end}：程序达到了模拟器的上限。"
+                "Simulated until {end}: the simulator cannot run the program any further.",
+                "已模拟到 {end}：模拟器无法继续运行该程序。"
             ));
         }
         Ending::TooManyEvents | Ending::TooManyAtOneInstant => {

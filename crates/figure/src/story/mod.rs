@@ -30,8 +30,8 @@ use faultline_check::Verdict;
 use faultline_protocol::card::{Band, MessageLabel};
 use faultline_sim::sorted::sort_by_key;
 use faultline_sim::time::Instant;
-use faultline_sim::trace::{EventIndex, FaultIndex, MessageIndex, NodeId};
-use faultline_text::Text;
+use faultline_sim::trace::{Ending, EventIndex, FaultIndex, MessageIndex, NodeId};
+use faultline_text::{Text, say};
 use observation::Observation;
 pub(crate) use observation::{category, hash, term, trigger};
 
@@ -72,7 +72,7 @@ pub struct Note {
     pub message: Option<MessageIndex>,
     /// False if the property is only unmet when the run ends.
     pub is_violation: bool,
-    pub heading: &'static Text,
+    pub heading: Text,
     pub text: Text,
 }
 
@@ -233,5 +233,13 @@ fn note(run: &ShownRun, observation: Option<&Observation>, decisive: EventIndex)
         Some(observation) if is_violation && node == acting => observation.handled(decisive),
         _ => None,
     };
-    Some(Note { event: decisive, node, message, is_violation, heading: &asked.property.text.broken, text })
+
+    let title = &asked.property.title;
+    let is_cut_short = !is_violation && run.ending == Ending::NodeLimit;
+    let heading = if is_cut_short {
+        say!("Not checked: {title}", "未检查：{title:#}")
+    } else {
+        asked.property.text.broken.clone()
+    };
+    Some(Note { event: decisive, node, message, is_violation, heading, text })
 }

@@ -39,13 +39,13 @@ pub(super) fn texts(flow: &FlowLayout, note: &Note) -> Vec<String> {
 
     let mut texts = Vec::new();
     for &(width, lines_max) in &forms {
-        let heading = wrap(note.heading, width, heading_px);
+        let heading = wrap(&note.heading, width, heading_px);
         let body = wrap(&note.text, width, BODY_PX);
         if heading.len() + body.len() <= lines_max {
             texts.push(format!("{}\n\n{}", heading.join("\n"), body.join("\n")));
         }
     }
-    texts.push(wrap(note.heading, forms[0].0, heading_px).join("\n"));
+    texts.push(wrap(&note.heading, forms[0].0, heading_px).join("\n"));
     texts
 }
 
