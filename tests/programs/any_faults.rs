@@ -221,7 +221,8 @@ fn a_bug_that_needs_overlapping_duplicates_withdraws_the_narrow_proof() {
 #[test]
 fn a_running_search_names_its_proof() {
     let mut search = Search::new(&Request::of(&link_of(source_of("commit.py"), "")), KNOWN).expect("a search");
-    while !search.report().summary.en.contains("“No two shards decide differently” is verified for any number") {
+    let words = "“No two shards decide differently” is verified for any number";
+    while !search.report().provisional.is_some_and(|result| result.en.contains(words)) {
         assert!(!search.advance(20_000));
     }
 }

@@ -109,7 +109,7 @@ fn a_narrower_proof_is_reported_before_the_search_ends_and_its_assumptions_give_
     while !search.provisional_result().is_some_and(|it| it.en.starts_with("Verified only with")) {
         assert!(!search.advance(1_000), "{:#?}", search.report().brief);
     }
-    assert!(search.report().summary.en.contains("So far: Verified only with assume("));
+    assert_eq!(search.report().provisional, search.provisional_result());
 
     search.run();
     let DefaultSearchReport { brief, .. } = search.report();

@@ -11,7 +11,7 @@ use faultline_search::{Verdict, Verdicts};
 use faultline_state::exploring::command::Command;
 use faultline_state::exploring::inquiry::{Inquiry, SearchPhase, Trigger};
 use faultline_state::{Action, words};
-use faultline_text::Text;
+use faultline_text::{Text, say};
 use faultline_worker::work::TaskResult;
 use std::borrow::Cow;
 use yew::prelude::*;
@@ -73,6 +73,9 @@ pub fn ResultPanel(AppProps { app }: &AppProps) -> Html {
                 if let Some((report, verdicts)) = &reported {
                     if inquiry.phase == SearchPhase::Answered {
                         <div class="brief">{ for report.brief.sentences().map(|it| html! { <p>{ app.text(it) }</p> }) }</div>
+                    }
+                    if let Some(result) = &report.provisional {
+                        <p class="provisional">{ app.text(&say!("So far: {result}", "初步结果：{}", result.zh)) }</p>
                     }
                     { untriggered(app, report) }
                     { verdicts::table(app, verdicts, &|row| verdicts::is_violated(row, is_running), is_running) }

@@ -19,7 +19,7 @@ const EXAMPLES = [
   ["pay.py?send-key=on", "The card is charged at most once"],
 ];
 
-const PROVISIONAL = /So far: /;
+const PROVISIONAL = /is verified/;
 const PROVED = /^verified/;
 
 /**
@@ -31,7 +31,7 @@ async function search(page) {
   const begun = performance.now();
   await page.locator("#default-search").click();
 
-  const proof = page.locator("#result .outcome", { hasText: PROVISIONAL });
+  const proof = page.locator("#result .provisional", { hasText: PROVISIONAL });
   await proof.or(page.locator("#result[aria-busy=false] .outcome")).waitFor();
   const proved = (performance.now() - begun) / 1000;
   await concluded(page);

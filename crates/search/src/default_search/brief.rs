@@ -157,7 +157,7 @@ impl Search {
             (.., Some(warning)) => warning.clone(),
             _ if lacks_only_budget => Text::new("Not checked: the budget ran out.", "未检查：预算已用完。"),
             (Verdict::NotChecked, Some((title, detail)), _) => {
-                say!("Incomplete: “{title}” was {detail}.", "搜索未完成：“{title:#}”{detail:#}。")
+                say!("“{title}” was {detail}.", "“{title:#}”{detail:#}。")
             }
             (Verdict::Verified, ..) if !verdicts.left_out.is_empty() => {
                 Text::new("Verified, but only the chosen properties were checked.", "已验证，但只检查了所选的性质。")
@@ -186,7 +186,8 @@ impl Search {
             Verdict::NotChecked | Verdict::Violated => None,
         };
         let evidence = if verdict == Verdict::Verified { self.brief_evidence(verdicts) } else { None };
-        let extent = extent.map(|extent| self.with_races(extent));
+        let has_all_races = verdicts.weakest_proof().is_some_and(|row| row.any_faults) && verdict == Verdict::Verified;
+        let extent = extent.map(|extent| if has_all_races { extent } else { self.with_races(extent) });
         let scope = extent.into_iter().chain(self.first_beyond()).chain(evidence).collect();
         let path = self.unreproduced_path().filter(|_| verdict == Verdict::NotChecked);
         Brief { scope, next: self.next_step(progress, verdicts), path, ..Brief::new(verdict, result) }
@@ -338,6 +339,7 @@ impl Search {
     pub(super) fn can_go_further(&self) -> bool {
         let is_out_of_memory = self.checker.as_ref().is_some_and(|it| it.statistics().end == Some(End::Memory));
         match self.status {
+            _ if InputError::of_search(&self.setup.scenario).is_some() => false,
             Status::Complete => !self.is_verified() && !is_out_of_memory,
             Status::Incomplete => !self.is_verified(),
             Status::Searching | Status::Found => false,

@@ -40,7 +40,7 @@ impl Search {
         let evidence = self.evidence(verdicts);
         let ranks = (0..BRIEF_CLAUSES_MAX).flat_map(|rank| evidence.iter().filter_map(move |(_, all)| all.get(rank)));
         let clauses = joined(ranks.cloned().collect(), BRIEF_CLAUSES_MAX);
-        (!evidence.is_empty()).then(|| say!("In the search, {clauses}.", "搜索中，{}。", clauses.zh))
+        (!evidence.is_empty()).then(|| say!("As the properties saw it, {clauses}.", "性质观察到：{}。", clauses.zh))
     }
 
     /// A counter of an invariant or of a node that was still on its way to its limit when a bound stopped it.

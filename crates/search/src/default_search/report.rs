@@ -42,6 +42,8 @@ pub struct DefaultSearchReport {
     pub percent_spent: u8,
     /// Its progress, or else its result and scope, in one line.
     pub summary: Text,
+    /// The best result so far, while it is searching.
+    pub provisional: Option<Text>,
     /// The verdicts in their short form. Only a counterexample is final while it is searching.
     pub brief: Brief,
     /// What the scenario violates without a further fault.
@@ -131,6 +133,7 @@ impl Search {
             steps: self.steps(),
             percent_spent: self.percent_spent(),
             summary,
+            provisional: (self.status == Status::Searching).then(|| self.result_so_far()).flatten(),
             brief,
             already,
             answer,
@@ -160,10 +163,10 @@ impl Search {
         }
     }
 
-    /// The line while the search runs. It names a proof at once, since the other stages may take much longer.
+    /// The line while the search runs.
     fn progress(&self) -> Text {
         let running = self.statistics().filter(|checker| checker.end.is_none());
-        let activity = match running.map(|checker| checker.states).or(self.any_faults.states()).map(grouped) {
+        match running.map(|checker| checker.states).or(self.any_faults.states()).map(grouped) {
             Some(states) => {
                 say!("Model checking: {states} states so far.", "正在进行模型检查：已搜索 {states} 个状态。")
             }
@@ -171,11 +174,6 @@ impl Search {
                 let runs = counted(self.tally.runs, "run");
                 say!("Searching: {runs} so far.", "正在搜索：已运行 {} 次。", grouped(self.tally.runs))
             }
-        };
-
-        match self.result_so_far() {
-            Some(result) => say!("{activity} So far: {result}", "{}初步结果：{}", activity.zh, result.zh),
-            None => activity,
         }
     }
 }
