@@ -32,7 +32,8 @@ impl System {
     }
 }
 
-/// Those that a statement which changes the flag reads, and those in the last condition before it.
+/// Those that a statement which changes the flag reads, and those in the last condition before it. A field that the node
+/// reads anywhere else is no flag, but part of the design.
 fn deciding_fields(module: &Module, class: &Class, flag: Symbol) -> Vec<Symbol> {
     let mut deciding = Vec::new();
     for (_, function) in &class.methods {
@@ -42,6 +43,8 @@ fn deciding_fields(module: &Module, class: &Class, flag: Symbol) -> Vec<Symbol> 
             if Changes::of(module, statement, flag).writes() {
                 let ops = condition.iter().chain(statement);
                 deciding.extend(ops.filter_map(|op| if let Op::Field(name) = op { Some(*name) } else { None }));
+            } else if statement.contains(&Op::Field(flag)) {
+                return Vec::new();
             }
             if statement.iter().any(|op| matches!(op, Op::JumpIf(..))) {
                 condition = statement;
