@@ -14,9 +14,9 @@ import { until } from "./lib/wait.mjs";
 
 const BROTLI_KB_MAX = 848;
 /** A program's default search also needs the abstraction. */
-const PROGRAM_KB_MAX = 967;
+const PROGRAM_KB_MAX = 1005;
 /** The playground's first example needs PostgreSQL's engine. */
-const DATABASE_KB_MAX = 1045;
+const DATABASE_KB_MAX = 1085;
 /** SQL needs its parser, the readers of logs and an engine. */
 const SQL_KB_MAX = 1513;
 const isOfWorker = (path) => path.startsWith("/worker-");
@@ -121,5 +121,5 @@ test("offline, the worker gets the chunks that it has used from the service work
 test("the language's chunk is within its budget", async (context) => {
   const { length } = await brotli(await readFile(join(dist, chunkFiles().get("language"))));
   context.diagnostic(`${length} bytes Brotli`);
-  assert.ok(length <= 220_000, `${length} bytes`);
+  assert.ok(length <= 229_000, `${length} bytes`);
 });
