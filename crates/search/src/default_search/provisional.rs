@@ -21,9 +21,10 @@ pub(super) enum EarlyResult {
 }
 
 impl Search {
-    /// A design that has survived its first runs is probably a fix, whose author should not wait for all the other stages.
+    /// A user's design that has survived its first runs is probably a fix, whose author should not wait for all the other stages.
     pub(super) fn work_towards_first_proof(&self) -> Option<Work> {
-        if !self.setup.is_strict || self.work() < PATIENCE || self.has_counterexample() {
+        let is_users = self.setup.is_strict && self.setup.scenario.own_source().is_some();
+        if !is_users || self.work() < PATIENCE || self.has_counterexample() {
             return None;
         }
 
