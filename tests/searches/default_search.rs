@@ -186,14 +186,6 @@ fn protocols_declare_only_properties_faults_and_timeouts_that_they_have() {
     }
 }
 
-/// Kafka's design notes: a committed message survives only while one in-sync replica does.
-#[test]
-fn kafka_with_one_in_sync_replica_loses_a_message_with_its_disk() {
-    let report = searched(&request("kafka-replication-acks-all?min-isr=1"));
-    let found = report.headline_violation().unwrap_or_else(|| panic!("{}", report.summary));
-    assert!(found.run.added.iter().any(|fault| fault.ends_with("lose-disk")), "{:?}", found.run.added);
-}
-
 /// MySQL's manual: after its timeout the source replicates asynchronously, however many replicas it has.
 #[test]
 fn semi_sync_with_two_replicas_loses_a_write_after_its_fallback() {
@@ -313,5 +305,14 @@ mod release {
             let report = searched(&request(&format!("1/{id}")));
             assert!(!report.has_violation(), "{id}: {}", report.summary);
         }
+    }
+
+    /// Kafka's design notes: a committed message survives only while one in-sync replica does.
+    #[test]
+    #[ignore = "release"]
+    fn kafka_with_one_in_sync_replica_loses_a_message_with_its_disk() {
+        let report = searched(&request("kafka-replication-acks-all?min-isr=1"));
+        let found = report.headline_violation().unwrap_or_else(|| panic!("{}", report.summary));
+        assert!(found.run.added.iter().any(|fault| fault.ends_with("lose-disk")), "{:?}", found.run.added);
     }
 }
