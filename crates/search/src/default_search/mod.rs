@@ -17,7 +17,7 @@
 //! - [Races](races) inside SQL statements come late, because typing cannot reproduce them.
 //! - [Guided runs](sampler::Guided) spend the rest of the budget on a proof's [exceptions], if it has any.
 //!
-//! If a user's program survives its first runs, the proofs get a short turn ahead of all this, for a [provisional] result.
+//! If a program survives its first runs, the proofs get a short turn ahead of all this, for a [provisional] result.
 //!
 //! A planned pause or delay starts out a third longer than the design's longest duration. A sampled one lasts up to 100
 //! times as long, or up to an hour if that is longer.

@@ -21,10 +21,9 @@ pub(super) enum EarlyResult {
 }
 
 impl Search {
-    /// A user's design that has survived its first runs is probably a fix, whose author should not wait for all the other stages.
+    /// A design that has survived its first runs is probably a fix, whose author should not wait for all the other stages.
     pub(super) fn work_towards_first_proof(&self) -> Option<Work> {
-        let is_users = self.setup.is_strict && self.setup.scenario.own_source().is_some();
-        if !is_users || self.work() < PATIENCE || self.has_counterexample() {
+        if !self.setup.is_strict || self.work() < PATIENCE || self.has_counterexample() {
             return None;
         }
 
