@@ -9,7 +9,7 @@ use faultline_scenario::program::{NO_ERRORS, warnings};
 use faultline_text::{Text, say};
 
 /// Proofs go first after this much [work](Search::work), which takes about half a second whatever the budget is.
-const PATIENCE: u64 = 400_000;
+const FIRST_PROOF_WORK: u64 = 400_000;
 
 /// What the model checker has shown in its early turn.
 pub(super) enum EarlyResult {
@@ -23,7 +23,7 @@ pub(super) enum EarlyResult {
 impl Search {
     /// A design that has survived its first runs is probably a fix, whose author should not wait for all the other stages.
     pub(super) fn work_towards_first_proof(&self) -> Option<Work> {
-        if !self.setup.is_strict || self.work() < PATIENCE || self.has_counterexample() {
+        if !self.setup.is_strict || self.work() < FIRST_PROOF_WORK || self.has_counterexample() {
             return None;
         }
 
