@@ -4,12 +4,12 @@
 //! instructions. To compare with another commit, build this file there and set `FAULTLINE_BASELINE` to
 //! its executable.
 
+use faultline_catalogue::CATALOGUE;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::Link;
 use faultline_search::Request;
 use faultline_search::fault_injection::Search;
 use faultline_search::share::Share;
-use faultline_transactions::PROTOCOLS;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::time::Instant;
@@ -28,7 +28,7 @@ const TURNS: usize = 7;
 
 /// Runs one share of a search, and prints its runs and its CPU time in milliseconds (wall time outside Linux).
 fn search(link: &str, faults: &str, share: Share) {
-    let catalogue = Catalogue(PROTOCOLS);
+    let catalogue = Catalogue(CATALOGUE);
     let start = Instant::now();
     let link = Link::read(link, catalogue).expect("a valid link");
     let request = Request { keeps_going: true, ..Request::of(&link).with_faults(faults) };

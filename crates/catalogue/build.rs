@@ -1,3 +1,3 @@
 fn main() {
-    faultline_content::build_catalogue();
+    faultline_content::pack_catalogue();
 }

@@ -14,7 +14,8 @@ fn ends<'a>(run: &'a ShownRun, property: &str) -> &'a Verdict {
 }
 
 fn outcome(search: Search) -> Outcome {
-    search.outcome(KNOWN, 0, &mut drop).unwrap_or_else(|bad| panic!("{}: {}", search.run, bad.sentence()))
+    faultline_chapters::live::outcome(&search, KNOWN, 0, &mut drop)
+        .unwrap_or_else(|bad| panic!("{}: {}", search.run, bad.sentence()))
 }
 
 fn checked(task: &Task, link: &str) -> Outcome {
@@ -26,7 +27,8 @@ fn a_task_starts_unsolved_and_one_of_its_attempts_solves_it() {
     for Chapter { id, task, .. } in CHAPTERS {
         assert_eq!(ends(&run(task.search.run), task.search.property).word(), "holds", "{id}: it is solved already");
         let solves = |attempt: &&Attempt| {
-            let link = task.attempted(attempt, KNOWN).unwrap_or_else(|bad| panic!("{id}: {}", bad.sentence()));
+            let link = faultline_chapters::attempted(task, attempt, KNOWN)
+                .unwrap_or_else(|bad| panic!("{id}: {}", bad.sentence()));
             let injected = ShownRun::of(link.scenario.clone()).trace.injected.clone();
             assert!(injected.iter().all(|steps| !steps.is_empty()), "{id}: “{}” never triggers", attempt.name);
             checked(task, &link.to_string()).broken

@@ -11,7 +11,7 @@ use faultline_figure::pair::Pair;
 use faultline_picture::panel::Topic;
 use faultline_picture::steps::pair::{Contents, PairPicture};
 use faultline_picture::steps::stage::suited_to;
-use faultline_protocol::entry::SuggestedChange;
+use faultline_protocol::scenario::SuggestedChange;
 use faultline_scenario::link::{Link, Picture};
 use faultline_text::Language;
 

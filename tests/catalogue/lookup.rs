@@ -156,7 +156,7 @@ fn a_question_that_is_answered_already_comes_first() {
 
 #[test]
 fn a_topics_name_finds_its_stop_first() {
-    for stop in faultline_index::interview::STOPS.iter().filter(|stop| stop.own.is_none()) {
+    for stop in faultline_index::interview::all_stops().iter().filter(|stop| stop.own.is_none()) {
         let (_, subject) =
             faultline_index::subjects::numbered().find(|(_, it)| it.chapter().as_deref() == Some(stop.id)).unwrap();
         for name in [&subject.name.en, &subject.name.zh] {

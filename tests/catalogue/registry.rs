@@ -3,7 +3,7 @@
 use crate::catalogue::KNOWN;
 use faultline_catalogue::CATALOGUE;
 use faultline_figure::ShownRun;
-use faultline_protocol::entry::SuggestedChange;
+use faultline_protocol::scenario::SuggestedChange;
 use faultline_protocol::{ParameterKind, Value};
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::Link;

@@ -3,7 +3,7 @@
 use crate::catalogue::KNOWN;
 use faultline_catalogue::COMPARISONS;
 use faultline_figure::ShownRun;
-use faultline_index::subjects::{SCENARIO_COUNT, numbered, subject_of};
+use faultline_index::subjects::{numbered, subject_of};
 
 #[test]
 fn every_scenario_and_comparison_of_a_subject_exists() {
@@ -65,13 +65,8 @@ fn a_card_links_to_every_sandbox() {
         "service-chain-sandbox",
     ];
     for id in KNOWN.sandboxes().map(|listed| listed.scenario_spec.id).filter(|id| !REPLACED.contains(id)) {
-        assert!(numbered().any(|(_, subject)| subject.sandbox() == Some(id)), "{id}");
+        assert!(numbered().any(|(_, subject)| subject.sandbox == Some(id)), "{id}");
     }
-}
-
-#[test]
-fn the_front_page_counts_the_catalogue() {
-    assert_eq!(SCENARIO_COUNT, KNOWN.scenarios().count());
 }
 
 #[test]

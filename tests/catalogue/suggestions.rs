@@ -5,7 +5,7 @@ use faultline_content::document::{self, Document};
 use faultline_figure::ShownRun;
 use faultline_figure::difference::Edit;
 use faultline_protocol::card::BandKind;
-use faultline_protocol::entry::{SuggestedChange, Suggestion};
+use faultline_protocol::scenario::{SuggestedChange, Suggestion};
 use faultline_scenario::catalogue::Listed;
 use faultline_scenario::untriggered::untriggered;
 use faultline_sim::fault::Fault;

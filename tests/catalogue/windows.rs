@@ -8,7 +8,7 @@ use faultline_catalogue::COMPARISONS;
 use faultline_check::Verdict;
 use faultline_figure::ShownRun;
 use faultline_protocol::comparison::{Column, Trial};
-use faultline_protocol::entry::SuggestedChange;
+use faultline_protocol::scenario::SuggestedChange;
 use faultline_scenario::Scenario;
 use faultline_scenario::catalogue::Listed;
 use faultline_scenario::link::Link;

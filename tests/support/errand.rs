@@ -2,11 +2,11 @@
 //! persist it and respond.
 
 use faultline_check::{Monitor, MonitorOutput, Property, PropertyKind, VerdictTexts, View};
-use faultline_protocol::entry::{SuggestedChange, Suggestion};
 use faultline_protocol::parameter::Choice;
+use faultline_protocol::scenario::{SuggestedChange, Suggestion};
 use faultline_protocol::{
-    Argument, ArgumentKind, CustomFault, EventContext, Expectation, Expectations, Expected, Family, Parameter,
-    ParameterKind, Protocol, ScenarioSpec, Term, Values,
+    Argument, ArgumentKind, CustomFault, EventContext, Expectation, Expected, Family, Parameter, ParameterKind,
+    Protocol, ScenarioSpec, Term, Values,
 };
 use faultline_sim::fingerprint::Hasher;
 use faultline_sim::node::process;
@@ -280,15 +280,14 @@ impl Protocol for Errand {
                 parameters: &[("workers", "3")],
                 seed: 7,
                 faults: &["pause=w3@after:write:noted.1+20ms"],
-                until: Span::seconds(5),
+                until_micros: 5_000_000,
                 rests_on: None,
                 suggestions: &[],
-                expected: Expectations::of(&[Expectation {
+                expected: &[Expectation {
                     property: "answered",
-                    alike: &[],
                     verdict: Expected::Holds,
                     because: "a pause delays an answer and loses none",
-                }]),
+                }],
             },
             ScenarioSpec {
                 id: "errand-lost",
@@ -298,18 +297,17 @@ impl Protocol for Errand {
                 parameters: &[],
                 seed: 1,
                 faults: &["drop=a:ask.1:w1", "crash=w2@before:a:ask.1"],
-                until: Span::seconds(5),
+                until_micros: 5_000_000,
                 rests_on: None,
                 suggestions: &[Suggestion {
                     name: Text::new("Restart w2", "重启 w2"),
                     change: SuggestedChange::Fault("restart=w2@now"),
                 }],
-                expected: Expectations::of(&[Expectation {
+                expected: &[Expectation {
                     property: "answered",
-                    alike: &[],
                     verdict: Expected::NotSeen,
                     because: "one question is lost, the other finds nobody",
-                }]),
+                }],
             },
             ScenarioSpec {
                 id: "errand-wrong",
@@ -319,15 +317,10 @@ impl Protocol for Errand {
                 parameters: &[("workers", "1")],
                 seed: 1,
                 faults: &["drop=a:ask.1:w1"],
-                until: Span::seconds(5),
+                until_micros: 5_000_000,
                 rests_on: None,
                 suggestions: &[],
-                expected: Expectations::of(&[Expectation {
-                    property: "answered",
-                    alike: &[],
-                    verdict: Expected::Holds,
-                    because: "it is not so",
-                }]),
+                expected: &[Expectation { property: "answered", verdict: Expected::Holds, because: "it is not so" }],
             },
         ];
         &ENTRIES

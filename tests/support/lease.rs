@@ -6,6 +6,7 @@
 //! tokens. Source: Gray and Cheriton, *Leases* (SOSP 1989).
 
 use faultline_protocol::prelude::*;
+use faultline_protocol::scenario::{Expectation, Expected, ScenarioSpec, SuggestedChange, Suggestion};
 use std::borrow::Cow::Borrowed;
 use std::collections::{BTreeMap, VecDeque};
 
@@ -528,20 +529,25 @@ const BASE: ScenarioSpec = ScenarioSpec {
     answer: Text { en: Borrowed("Only by a mistake."), zh: Borrowed("只有出错时才会。") },
     about: ONE_HOLDER.id,
     seed: 8,
-    until: Span::seconds(2),
+    until_micros: 2_000_000,
     suggestions: SUGGESTIONS,
-    expected: with_overrides(&[]),
+    expected: &USUAL,
     ..ScenarioSpec::EMPTY
 };
 
-const fn with_overrides(overrides: &'static [Expectation]) -> Expectations {
-    const DEFAULTS: &[Expectation] = &[
-        ONE_HOLDER.holds("the client's view of the lease expires first"),
-        FENCED.holds("tokens increase monotonically"),
-        SERVED.holds("every holder releases the lock"),
-        CONTENDED.holds("three clients want one lock"),
-    ];
-    Expectations::but(DEFAULTS, overrides)
+const USUAL: [Expectation; 4] = [
+    holds(ONE_HOLDER, "the client's view of the lease expires first"),
+    holds(FENCED, "tokens increase monotonically"),
+    holds(SERVED, "every holder releases the lock"),
+    holds(CONTENDED, "three clients want one lock"),
+];
+
+const fn holds(property: PropertySpec, because: &'static str) -> Expectation {
+    Expectation { property: property.id, verdict: Expected::Holds, because }
+}
+
+const fn violated(property: PropertySpec, because: &'static str) -> Expectation {
+    Expectation { verdict: Expected::Violated, ..holds(property, because) }
 }
 
 static ENTRIES: &[ScenarioSpec] = &[
@@ -550,21 +556,21 @@ static ENTRIES: &[ScenarioSpec] = &[
         id: "lease-pause",
         parameters: &[("work", "5ms")],
         faults: &["pause=c1@before:put.1:r+200ms"],
-        expected: with_overrides(&[FENCED.holds("the store has seen a newer token")]),
+        expected: &[USUAL[0], holds(FENCED, "the store has seen a newer token"), USUAL[2], USUAL[3]],
         ..BASE
     },
     ScenarioSpec {
         id: "lease-pause-unfenced",
         parameters: &[("work", "5ms"), ("store", "trusting")],
         faults: &["pause=c1@before:put.1:r+200ms"],
-        expected: with_overrides(&[FENCED.violated("the old holder wakes and writes")]),
+        expected: &[USUAL[0], violated(FENCED, "the old holder wakes and writes"), USUAL[2], USUAL[3]],
         ..BASE
     },
     ScenarioSpec {
         id: "lease-jump",
         parameters: &[("expiry", "wall")],
         faults: &["jump=s@after:c1:heartbeat.1+1h"],
-        expected: with_overrides(&[ONE_HOLDER.violated("a wall clock that jumps ends the lease early")]),
+        expected: &[violated(ONE_HOLDER, "a wall clock that jumps ends the lease early"), USUAL[1], USUAL[2], USUAL[3]],
         ..BASE
     },
     ScenarioSpec { id: "lease-jump-monotonic", faults: &["jump=s@after:c1:heartbeat.1+1h"], ..BASE },
@@ -573,14 +579,24 @@ static ENTRIES: &[ScenarioSpec] = &[
         id: "lease-hasty",
         parameters: &[("recovery", "hasty"), ("work", "20ms")],
         faults: &["crash=s@after:extended.1:c1", "restart=s@18ms"],
-        expected: with_overrides(&[ONE_HOLDER.violated("the restarted server ignores an unexpired lease")]),
+        expected: &[
+            violated(ONE_HOLDER, "the restarted server ignores an unexpired lease"),
+            USUAL[1],
+            USUAL[2],
+            USUAL[3],
+        ],
         ..BASE
     },
     ScenarioSpec {
         id: "lease-revoke",
         parameters: &[("work", "20ms")],
         faults: &["do=s@after:extended.1:c1:revoke.1", "drop=s:revoked.1:c1"],
-        expected: with_overrides(&[ONE_HOLDER.violated("revocation does not wait for the lease to expire")]),
+        expected: &[
+            violated(ONE_HOLDER, "revocation does not wait for the lease to expire"),
+            USUAL[1],
+            USUAL[2],
+            USUAL[3],
+        ],
         ..BASE
     },
 ];

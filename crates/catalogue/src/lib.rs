@@ -1,19 +1,22 @@
-//! The catalogue: every protocol and every comparison.
+//! The catalogue: every protocol and every comparison, and the [`content`] of their files.
 
+pub mod content;
+
+use content::Packed;
 use faultline_protocol::Protocol;
 use faultline_protocol::comparison::Comparison;
 
 const FAMILIES: &[&[&dyn Protocol]] = &[
-    faultline_transactions::PROTOCOLS,
-    faultline_locks::PROTOCOLS,
-    faultline_balancing::PROTOCOLS,
-    faultline_sessions::PROTOCOLS,
-    faultline_requests::PROTOCOLS,
-    faultline_caching::PROTOCOLS,
-    faultline_scaling::PROTOCOLS,
-    faultline_replication::PROTOCOLS,
-    faultline_consensus::PROTOCOLS,
-    faultline_systems::PROTOCOLS,
+    faultline_transactions::protocols::<Packed>(),
+    faultline_locks::protocols::<Packed>(),
+    faultline_balancing::protocols::<Packed>(),
+    faultline_sessions::protocols::<Packed>(),
+    faultline_requests::protocols::<Packed>(),
+    faultline_caching::protocols::<Packed>(),
+    faultline_scaling::protocols::<Packed>(),
+    faultline_replication::protocols::<Packed>(),
+    faultline_consensus::protocols::<Packed>(),
+    faultline_systems::protocols::<Packed>(),
 ];
 
 /// Every protocol, crate by crate.

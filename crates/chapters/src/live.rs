@@ -115,110 +115,114 @@ type Section = (Text, Vec<(Text, Text)>);
 pub fn answer(order: &str, catalogue: Catalogue, post: &mut dyn FnMut(String)) {
     let mut report = |report: ChapterResponse| post(serde_json::to_string(&report).expect("a report is plain data"));
     let outcome = match serde_json::from_str(order) {
-        Ok(Order::Search { search, draw_every }) => search.reporting(catalogue, draw_every, &mut report),
+        Ok(Order::Search { search, draw_every }) => reporting(&search, catalogue, draw_every, &mut report),
         Ok(Order::Check { task, barred, link }) => check_task(task, &barred, link, catalogue),
         Err(_) => return report(ChapterResponse::Refused(Text::new("Please reload the page.", "请重新加载页面。"))),
     };
     report(outcome.map_or_else(|bad| ChapterResponse::Refused(bad.sentence()), ChapterResponse::Outcome));
 }
 
-impl Search<'_> {
-    /// The whole search; see [`Order::Search`].
-    pub fn outcome(&self, catalogue: Catalogue, draw_every: u64, draw: &mut dyn FnMut(StartedRun)) -> Read<Outcome> {
-        self.reporting(catalogue, draw_every, &mut |report| {
-            if let ChapterResponse::Tried(tried) = report {
-                draw(tried);
-            }
-        })
-    }
+/// The whole search; see [`Order::Search`].
+pub fn outcome(
+    asked: &Search,
+    catalogue: Catalogue,
+    draw_every: u64,
+    draw: &mut dyn FnMut(StartedRun),
+) -> Read<Outcome> {
+    reporting(asked, catalogue, draw_every, &mut |report| {
+        if let ChapterResponse::Tried(tried) = report {
+            draw(tried);
+        }
+    })
+}
 
-    fn reporting(&self, catalogue: Catalogue, draw_every: u64, post: &mut dyn FnMut(ChapterResponse)) -> Read<Outcome> {
-        if self.faults.is_empty() {
-            return self.by_default_search(catalogue, draw_every > 0, post);
-        }
-        if self.faults == Search::ONLY_THE_RUN {
-            return Ok(Outcome::of_run(asking(self.run, self.property, catalogue)?));
-        }
-        let request = Request {
-            properties: vec![self.property.to_owned()],
-            faults: Some(self.faults.to_owned()),
-            at_most: Some(self.at_most),
-            ..Request::of(&asking(self.run, self.property, catalogue)?)
-        };
-        let mut search = fault_injection::Search::new(request.parameters(catalogue)?);
-        let mut drawn = 0;
-        while search.run_slice(1) == SearchStatus::Searching {
-            if draw_every > 0 && search.runs() >= drawn + draw_every {
-                drawn = search.runs();
-                let progress = search.progress();
-                let sentence = progress.sentence(search.parameters(), 0);
-                post(ChapterResponse::Tried(StartedRun::of(&search.parameters().scenario, &progress.trying, sentence)));
-            }
-        }
-        Ok(Outcome::of(&search))
+fn reporting(
+    asked: &Search,
+    catalogue: Catalogue,
+    draw_every: u64,
+    post: &mut dyn FnMut(ChapterResponse),
+) -> Read<Outcome> {
+    if asked.faults.is_empty() {
+        return by_default_search(asked, catalogue, draw_every > 0, post);
     }
+    if asked.faults == Search::ONLY_THE_RUN {
+        return Ok(Outcome::of_run(asking(asked.run, asked.property, catalogue)?));
+    }
+    let request = Request {
+        properties: vec![asked.property.to_owned()],
+        faults: Some(asked.faults.to_owned()),
+        at_most: Some(asked.at_most),
+        ..Request::of(&asking(asked.run, asked.property, catalogue)?)
+    };
+    let mut search = fault_injection::Search::new(request.parameters(catalogue)?);
+    let mut drawn = 0;
+    while search.run_slice(1) == SearchStatus::Searching {
+        if draw_every > 0 && search.runs() >= drawn + draw_every {
+            drawn = search.runs();
+            let progress = search.progress();
+            let sentence = progress.sentence(search.parameters(), 0);
+            post(ChapterResponse::Tried(StartedRun::of(&search.parameters().scenario, &progress.trying, sentence)));
+        }
+    }
+    Ok(Outcome::of(&search))
+}
 
-    /// Its length is not known in advance, so ever fewer of its runs are drawn. A chapter may be about what its protocol does
-    /// not tolerate, such as a coordinator that stays down, so a violation beyond the assumptions soon ends it too.
-    fn by_default_search(
-        &self,
-        catalogue: Catalogue,
-        draws: bool,
-        post: &mut dyn FnMut(ChapterResponse),
-    ) -> Read<Outcome> {
-        let request = Request::of(&asking(self.run, self.property, catalogue)?);
-        let mut search = default_search::Search::new(&request, catalogue)?;
-        let beyond = |verdicts: &Verdicts| {
-            verdicts.beyond.iter().find(|beyond| beyond.counterexample.property == self.property).cloned()
-        };
-        let mut pictures = 0;
-        let mut next = 0;
-        let mut looks = 1;
-        let mut reported = None;
-        while !search.advance(1) {
-            let percent = search.percent_spent();
-            if reported.replace(percent) != Some(percent) {
-                post(ChapterResponse::Progress { percent, sentence: search.report().summary });
-            }
-            if search.steps() >= looks * (request.steps_max / LOOKS_BEYOND) {
-                looks += 1;
-                if beyond(&search.verdicts()).is_some() {
-                    search.stop();
-                }
-            }
-            if draws && pictures < PICTURES_MAX && search.runs() >= next {
-                pictures += 1;
-                next = search.runs() + search.runs() / 4 + 1;
-                post(ChapterResponse::Tried(StartedRun::of(
-                    search.scenario(),
-                    search.latest(),
-                    search.report().summary,
-                )));
+/// Its length is not known in advance, so ever fewer of its runs are drawn. A chapter may be about what its protocol does
+/// not tolerate, such as a coordinator that stays down, so a violation beyond the assumptions soon ends it too.
+fn by_default_search(
+    asked: &Search,
+    catalogue: Catalogue,
+    draws: bool,
+    post: &mut dyn FnMut(ChapterResponse),
+) -> Read<Outcome> {
+    let request = Request::of(&asking(asked.run, asked.property, catalogue)?);
+    let mut search = default_search::Search::new(&request, catalogue)?;
+    let beyond = |verdicts: &Verdicts| {
+        verdicts.beyond.iter().find(|beyond| beyond.counterexample.property == asked.property).cloned()
+    };
+    let mut pictures = 0;
+    let mut next = 0;
+    let mut looks = 1;
+    let mut reported = None;
+    while !search.advance(1) {
+        let percent = search.percent_spent();
+        if reported.replace(percent) != Some(percent) {
+            post(ChapterResponse::Progress { percent, sentence: search.report().summary });
+        }
+        if search.steps() >= looks * (request.steps_max / LOOKS_BEYOND) {
+            looks += 1;
+            if beyond(&search.verdicts()).is_some() {
+                search.stop();
             }
         }
-        let report = search.report();
-        let inside = report.answer.as_ref().or(report.already.first());
-        let beyond = beyond(&report.verdicts).filter(|_| inside.is_none());
-        let (shown, headline) = match (inside, &beyond) {
-            (Some(ExplainedCounterexample { run, violation, .. }), _) => {
-                (Some(run), say!("Counterexample found. {violation}.", "找到反例：{violation:#}。"))
-            }
-            (None, Some(Beyond { counterexample, sentence })) => {
-                (Some(counterexample), say!("{BEYOND}: {sentence}", "{BEYOND:#}：{sentence:#}"))
-            }
-            (None, None) => (None, report.summary.clone()),
-        };
-        Ok(Outcome {
-            broken: shown.is_some(),
-            headline,
-            detail: shown.map_or(Text::NONE, |found| explained(found, search.scenario())),
-            link: shown.map(|found| found.link.clone()),
-            runs: report.runs,
-            inconclusive: !report.is_complete() || report.has_violation(),
-            verdicts: report.verdicts.rows.iter().map(VerdictLine::of).collect(),
-            coverage: Some((Coverage::TITLE, sections(&report))),
-        })
+        if draws && pictures < PICTURES_MAX && search.runs() >= next {
+            pictures += 1;
+            next = search.runs() + search.runs() / 4 + 1;
+            post(ChapterResponse::Tried(StartedRun::of(search.scenario(), search.latest(), search.report().summary)));
+        }
     }
+    let report = search.report();
+    let inside = report.answer.as_ref().or(report.already.first());
+    let beyond = beyond(&report.verdicts).filter(|_| inside.is_none());
+    let (shown, headline) = match (inside, &beyond) {
+        (Some(ExplainedCounterexample { run, violation, .. }), _) => {
+            (Some(run), say!("Counterexample found. {violation}.", "找到反例：{violation:#}。"))
+        }
+        (None, Some(Beyond { counterexample, sentence })) => {
+            (Some(counterexample), say!("{BEYOND}: {sentence}", "{BEYOND:#}：{sentence:#}"))
+        }
+        (None, None) => (None, report.summary.clone()),
+    };
+    Ok(Outcome {
+        broken: shown.is_some(),
+        headline,
+        detail: shown.map_or(Text::NONE, |found| explained(found, search.scenario())),
+        link: shown.map(|found| found.link.clone()),
+        runs: report.runs,
+        inconclusive: !report.is_complete() || report.has_violation(),
+        verdicts: report.verdicts.rows.iter().map(VerdictLine::of).collect(),
+        coverage: Some((Coverage::TITLE, sections(&report))),
+    })
 }
 
 /// The scope of the verdicts, then the coverage of the timed runs.

@@ -99,7 +99,7 @@ fn a_second_or_barred_fault_does_not_solve_a_task() {
 #[test]
 fn a_failed_attempt_says_why() {
     let task = &chapter("zookeeper-lock").task;
-    let links = task.attempts.iter().map(|attempt| task.attempted(attempt, KNOWN).expect("a link").to_string());
+    let links = task.attempts.iter().map(|attempt| attempted(task, attempt, KNOWN).expect("a link").to_string());
     assert!(links.map(|link| checked(task, &link)).any(|outcome| outcome.headline.en.ends_with("” still holds")));
 }
 

@@ -14,11 +14,9 @@
 //! | [`linearizable`] | the linearizability checker for a complete history |
 //! | [`guarantees`] | an online check of one register's linearizability and session guarantees |
 //! | [`measure`], [`chart`] | a run's metrics and time series |
-//! | [`expectation`] | the verdicts that a scenario is expected to have |
 
 pub mod chart;
 pub mod collapse;
-pub mod expectation;
 pub mod guarantees;
 mod intern;
 pub mod linearizable;

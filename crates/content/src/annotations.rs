@@ -1,4 +1,4 @@
-//! Compiles `annotations.toml`. The names in it need a run, so the family's tests check them.
+//! Reads `annotations.toml`. The names in it need a run, so the family's tests check them.
 //!
 //! The file has a table for each scenario. A row is named by its event, by its message (`c1 sends set to m`), or as
 //! `expiry at m`. A trailing ` #11` counts from the start of the run. Neither a violation's verdict nor a fault of the
@@ -69,65 +69,55 @@
 //! it by asking for the name: `EventContext::display_name` in narration, cards and labels, and `View::name_or` in a
 //! monitor's reason.
 
-use crate::document::{Document, Node, Result, list};
+use crate::document::{Document, Result, kept};
 use crate::figure::{self, Author, Entry, Name, Value, Words};
-
-const BORROWED: &str = "std::borrow::Cow::Borrowed";
-const FIGURE: &str = "faultline_protocol::annotation::Figure";
+use faultline_specs::annotation::{Annotation, Figure, Names};
+use faultline_text::Text;
 
 /// `scenarios` is the `scenarios.toml` in the same folder.
-pub fn compile(document: Option<&Document>, scenarios: &Document) -> Result<String> {
+pub fn read(document: Option<&Document>, scenarios: &Document) -> Result<Vec<(&'static str, Figure)>> {
     let known = scenarios.root().get("scenario")?;
-    let entries = document.map_or(Ok(Vec::new()), |document| document.root().entries())?;
-    let table = list(entries, |(id, node)| match known.optional(id) {
-        Some(_) => Ok(format!("({id:?}, {FIGURE}::from_static(const {{ &[{}] }}))", scenario(node)?)),
-        None => Err(node.error(format!("this protocol has no scenario `{id}`"))),
-    })?;
-    Ok(format!("pub static ANNOTATIONS: AnnotationTable = &[{table}];\n"))
-}
-
-fn scenario(table: Node) -> Result<String> {
-    list(figure::read(table, Author::Catalogue)?, annotation)
-}
-
-fn annotation(entry: Entry) -> Result<String> {
-    let variant = match entry.value {
-        // Only the tests read it, so the page is built without.
-        Value::Digest(digest) => {
-            return Ok(format!("#[cfg(not(target_family = \"wasm\"))] Annotation::Digest({digest})"));
+    let mut figures = Vec::new();
+    for (id, node) in document.map_or(Ok(Vec::new()), |document| document.root().entries())? {
+        if known.optional(id).is_none() {
+            return Err(node.error(format!("this protocol has no scenario `{id}`")));
         }
-        Value::Keep(rows) => format!("Keep({})", names(rows)),
-        Value::Apart(rows) => format!("Apart({})", names(rows)),
-        Value::Omit(rows) => format!("Omit({})", names(rows)),
-        Value::Columns(nodes) => format!("Columns({})", names(nodes)),
-        Value::Idle(nodes) => format!("Idle({})", names(nodes)),
-        Value::HideTags(tags) => format!("HideTags({})", names(tags)),
-        Value::Results(results) => format!("Results({})", names(results)),
-        Value::Show(show) => format!("Show(Show::{show:?})"),
-        Value::Charts(positions) => format!("Charts({BORROWED}(&{positions:?}))"),
-        Value::SubjectAt(row) => format!("SubjectAt({})", name(row)),
-        Value::Culprit(row) => format!("Culprit({})", name(row)),
-        Value::Reason(words) => format!("Reason({})", text(words)),
-        Value::Fold(row, words) => format!("Fold({}, {})", name(row), text(words)),
-        Value::Label(row, words) => format!("Label({}, {})", name(row), text(words)),
-        Value::Detail(row, words) => format!("Detail({}, {})", name(row), text(words)),
-        Value::Note(row, words) => format!("Note({}, {})", name(row), text(words)),
+        let entries = figure::read(node, Author::Catalogue)?;
+        figures.push((kept(id), entries.into_iter().map(annotation).collect::<Result<_>>()?));
+    }
+    Ok(figures)
+}
+
+fn annotation(entry: Entry) -> Result<Annotation> {
+    let name = |name: &str| kept(name).into();
+    Ok(match entry.value {
+        Value::Digest(digest) => Annotation::Digest(digest),
+        Value::Keep(rows) => Annotation::Keep(names(rows)),
+        Value::Apart(rows) => Annotation::Apart(names(rows)),
+        Value::Omit(rows) => Annotation::Omit(names(rows)),
+        Value::Columns(nodes) => Annotation::Columns(names(nodes)),
+        Value::Idle(nodes) => Annotation::Idle(names(nodes)),
+        Value::HideTags(tags) => Annotation::HideTags(names(tags)),
+        Value::Results(results) => Annotation::Results(names(results)),
+        Value::Show(show) => Annotation::Show(show),
+        Value::Charts(positions) => Annotation::Charts(positions.into()),
+        Value::SubjectAt(row) => Annotation::SubjectAt(name(row)),
+        Value::Culprit(row) => Annotation::Culprit(name(row)),
+        Value::Reason(words) => Annotation::Reason(text(words)),
+        Value::Fold(row, words) => Annotation::Fold(name(row), text(words)),
+        Value::Label(row, words) => Annotation::Label(name(row), text(words)),
+        Value::Detail(row, words) => Annotation::Detail(name(row), text(words)),
+        Value::Note(row, words) => Annotation::Note(name(row), text(words)),
         Value::Title(_) | Value::Caption(_) | Value::Rename(..) | Value::Without(_) => {
             return Err(entry.place.error("only a user's figure has this key"));
         }
-    };
-    Ok(format!("Annotation::{variant}"))
+    })
 }
 
-fn name(name: &str) -> String {
-    format!("{BORROWED}({name:?})")
+fn names(items: Vec<Name>) -> Names {
+    items.iter().map(|item| kept(item.text).into()).collect()
 }
 
-fn names(items: Vec<Name>) -> String {
-    let items: Vec<String> = items.iter().map(|item| name(item.text)).collect();
-    format!("{BORROWED}(&[{}])", items.join(", "))
-}
-
-fn text(Words { en, zh }: Words) -> String {
-    format!("Text::new({en:?}, {zh:?})")
+fn text(Words { en, zh }: Words) -> Text {
+    Text::new(kept(en), kept(zh))
 }

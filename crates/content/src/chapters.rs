@@ -1,4 +1,4 @@
-//! Compiles `<id>.chapter.toml`.
+//! Reads `<id>.chapter.toml`.
 //!
 //! # Keys
 //!
@@ -38,13 +38,14 @@
 //!
 //! `faultline-chapters` says how the stages are shown, and what its tests require of each.
 
-use crate::document::{Node, Result, list, option};
+use crate::document::{Node, Result, kept, list};
 use crate::scenarios::{faults, verdict};
 use crate::tree::Tree;
+use faultline_specs::chapter::{Attempt, Chapter, Fix, FollowUp, Guess, Row, Search, Step, Story, Table, Task};
 use std::collections::BTreeMap;
 
 /// All chapters, in the order of their subjects.
-pub fn compile(tree: &Tree) -> Result<String> {
+pub fn read(tree: &Tree) -> Result<Vec<Chapter>> {
     let mut unlisted = BTreeMap::new();
     for (id, node) in tree.chapters() {
         if unlisted.insert(id, node).is_some() {
@@ -61,29 +62,29 @@ pub fn compile(tree: &Tree) -> Result<String> {
     }
     match unlisted.pop_first() {
         Some((id, node)) => Err(node.error(format!("no group in contents.toml lists the subject `{id}`"))),
-        None => Ok(format!("vec![{}]", chapters.join(",\n"))),
+        None => Ok(chapters),
     }
 }
 
-fn chapter(tree: &Tree, id: &str, node: Node) -> Result<String> {
+fn chapter(tree: &Tree, id: &str, node: Node) -> Result<Chapter> {
     let sections = ["calm", "guess", "fix", "table", "search", "further", "task", "follow-up"];
     node.with_keys(&[&["name", "question", "begins", "answer", "terms"][..], &sections].concat())?;
     check_terms(node.get("answer")?, node.get("terms")?)?;
-    let texts = node.texts(&["name", "question", "begins", "answer"])?;
-    let calm = story(tree, node.get("calm")?.with_keys(&["run", "step"])?)?;
-    let guess = guess(tree, node.get("guess")?)?;
-    let fix = fix(tree, node.get("fix")?)?;
-    let table = option(node.optional("table"), |node| table(tree, node))?;
-    let further = option(node.optional("further"), |node| {
-        Ok(format!("({}, {})", node.get("question")?.text()?, search(tree, node, &["question"])?))
-    })?;
-    let search = default_search(tree, node.get("search")?)?;
-    let task = task(tree, node.get("task")?)?;
-    let follow_ups = list(node.items_of("follow-up")?, |node| follow_up(tree, node))?;
-    Ok(format!(
-        "Chapter {{ id: {id:?}, {texts}, calm: {calm}, guess: {guess}, fix: {fix}, table: {table}, search: {search}, \
-         further: {further}, task: {task}, follow_ups: const {{ &[{follow_ups}] }} }}"
-    ))
+    Ok(Chapter {
+        id: kept(id),
+        name: node.text_of("name")?,
+        question: node.text_of("question")?,
+        begins: node.text_of("begins")?,
+        calm: story(tree, node.get("calm")?.with_keys(&["run", "step"])?)?,
+        guess: guess(tree, node.get("guess")?)?,
+        fix: fix(tree, node.get("fix")?)?,
+        table: node.maybe("table", |node| table(tree, node))?,
+        search: default_search(tree, node.get("search")?.with_keys(&["run", "property"])?)?,
+        further: node.maybe("further", |node| Ok((node.text_of("question")?, search(tree, node, &["question"])?)))?,
+        task: task(tree, node.get("task")?)?,
+        answer: node.text_of("answer")?,
+        follow_ups: list(node.items_of("follow-up")?, |node| follow_up(tree, node))?,
+    })
 }
 
 /// The thirty-second answer must use the chapter's standard terms, in each language.
@@ -99,135 +100,138 @@ pub(crate) fn check_terms(answer: Node, terms: Node) -> Result<()> {
     Ok(())
 }
 
-fn three<'a>(node: Node<'a>, key: &str) -> Result<Vec<Node<'a>>> {
-    let items = node.get(key)?.items()?;
-    if items.len() == 3 { Ok(items) } else { Err(node.get(key)?.error(format!("expected three of `{key}`"))) }
+fn three<T>(node: Node, key: &str, read: impl Fn(Node) -> Result<T>) -> Result<[T; 3]> {
+    let array = node.get(key)?;
+    let [first, second, third] = array.items()?[..] else {
+        return Err(array.error(format!("expected three of `{key}`")));
+    };
+    Ok([read(first)?, read(second)?, read(third)?])
 }
 
-fn story(tree: &Tree, node: Node) -> Result<String> {
+fn story(tree: &Tree, node: Node) -> Result<Story> {
     let steps = list(node.get("step")?.items()?, |step| {
         let event = step.with_keys(&["event", "words", "button"])?.get("event")?;
-        let words = step.get("words")?.text()?;
-        let button = option(step.optional("button"), Node::text)?;
-        Ok(format!(
-            "NamedStep {{ location: {:?}, event: {}, words: {words}, button: {button} }}",
-            event.location(),
-            event.literal()?
-        ))
+        Ok(Step {
+            location: event.location().leak(),
+            event_name: event.kept()?,
+            event: 0,
+            words: step.text_of("words")?,
+            button: step.maybe("button", Node::text)?,
+        })
     })?;
-    Ok(format!("story({}, vec![{steps}])", tree.link(node.get("run")?)?))
+    Ok(Story { run: tree.link(node.get("run")?)?, steps })
 }
 
-fn guess(tree: &Tree, node: Node) -> Result<String> {
+fn guess(tree: &Tree, node: Node) -> Result<Guess> {
     node.with_keys(&["question", "option", "right", "because", "run", "step", "property", "verdict"])?;
-    let texts = node.texts(&["question", "because"])?;
-    let options = list(three(node, "option")?, Node::text)?;
-    let right = node.get("right")?.number_in(1..=3)? - 1;
-    let story = story(tree, node)?;
-    let property = node.get("property")?.literal()?;
     let word = node.get("verdict")?;
-    let verdict = verdict(word.str()?, word)?;
-    Ok(format!(
-        "Guess {{ {texts}, options: [{options}], right: {right}, story: {story}, shown_by: ({property}, {verdict}) }}"
-    ))
+    Ok(Guess {
+        question: node.text_of("question")?,
+        options: three(node, "option", |option| option.text())?,
+        right: node.get("right")?.number_in(1..=3)? as usize - 1,
+        because: node.text_of("because")?,
+        story: story(tree, node)?,
+        shown_by: (node.get("property")?.kept()?, verdict(word.str()?, word)?),
+    })
 }
 
-fn fix(tree: &Tree, node: Node) -> Result<String> {
+fn fix(tree: &Tree, node: Node) -> Result<Fix> {
     node.with_keys(&["title", "words", "without", "with", "run", "step", "trade-off"])?;
-    Ok(format!(
-        "Fix {{ {}, run: {}, steps: {}.steps, is_trade_off: {} }}",
-        node.texts(&["title", "words", "without", "with"])?,
-        tree.link(node.get("run")?)?,
-        story(tree, node)?,
-        node.optional("trade-off").map_or(Ok(false), Node::boolean)?
-    ))
+    let Story { run, steps } = story(tree, node)?;
+    Ok(Fix {
+        title: node.text_of("title")?,
+        words: node.text_of("words")?,
+        without: node.text_of("without")?,
+        with: node.text_of("with")?,
+        run,
+        steps,
+        is_trade_off: node.flag("trade-off")?,
+    })
 }
 
-fn default_search(tree: &Tree, node: Node) -> Result<String> {
-    node.with_keys(&["run", "property"])?;
-    let run = tree.link(node.get("run")?)?;
-    let property = node.get("property")?.literal()?;
-    Ok(format!("Search {{ run: {run}, property: {property}, faults: \"\", at_most: 0 }}"))
+fn default_search(tree: &Tree, node: Node) -> Result<Search<'static>> {
+    Ok(Search { run: tree.link(node.get("run")?)?, property: node.get("property")?.kept()?, faults: "", at_most: 0 })
 }
 
 /// A search for chosen faults, in a table that may have `other_keys` too.
-fn search(tree: &Tree, node: Node, other_keys: &[&str]) -> Result<String> {
+fn search(tree: &Tree, node: Node, other_keys: &[&str]) -> Result<Search<'static>> {
     node.with_keys(&[&["run", "property", "faults", "at-most"], other_keys].concat())?;
-    let run = tree.link(node.get("run")?)?;
-    let property = node.get("property")?.literal()?;
-    Ok(format!("Search {{ run: {run}, property: {property}, {} }}", budget(node)?))
+    Ok(Search { faults: node.get("faults")?.kept()?, at_most: at_most(node)?, ..default_search(tree, node)? })
 }
 
-fn budget(node: Node) -> Result<String> {
-    Ok(format!("faults: {}, at_most: {}", node.get("faults")?.literal()?, node.get("at-most")?.number_in(0..=255)?))
+fn at_most(node: Node) -> Result<u8> {
+    Ok(node.get("at-most")?.number_in(0..=u8::MAX.into())? as u8)
 }
 
-fn table(tree: &Tree, node: Node) -> Result<String> {
+fn table(tree: &Tree, node: Node) -> Result<Table> {
     if let Some(property) = node.optional("property") {
-        return table_of_runs(tree, node, &property.literal()?);
+        return table_of_runs(tree, node, property.kept()?);
     }
+
     node.with_keys(&["title", "words", "faults", "at-most", "column", "row"])?;
     let columns = list(node.get("column")?.items()?, |column| {
         column.with_keys(&["name", "property"])?;
-        Ok(format!("({}, {})", column.get("name")?.text()?, column.get("property")?.literal()?))
+        Ok((column.text_of("name")?, column.get("property")?.kept()?))
     })?;
-    let rows = list(node.get("row")?.items()?, |row| {
-        row.with_keys(&["name", "run", "breaks"])?;
-        let run = tree.link(row.get("run")?)?;
-        let breaks = list(row.items_of("breaks")?, Node::literal)?;
-        Ok(format!("Row {{ {}, run: {run}, breaks: &[{breaks}], runs: &[] }}", row.texts(&["name"])?))
-    })?;
-    let texts = node.texts(&["title", "words"])?;
-    let budget = budget(node)?;
-    Ok(format!("const {{ Table {{ {texts}, columns: &[{columns}], rows: &[{rows}], {budget} }} }}"))
+    Ok(Table {
+        title: node.text_of("title")?,
+        words: node.text_of("words")?,
+        columns,
+        rows: list(node.get("row")?.items()?, |node| row(tree, node))?,
+        faults: node.get("faults")?.kept()?,
+        at_most: at_most(node)?,
+    })
 }
 
 /// Each cell is its row's run with its column's settings.
-fn table_of_runs(tree: &Tree, node: Node, property: &str) -> Result<String> {
+fn table_of_runs(tree: &Tree, node: Node, property: &'static str) -> Result<Table> {
     let columns = node.with_keys(&["title", "words", "property", "column", "row"])?.get("column")?.items()?;
-    let rows = list(node.get("row")?.items()?, |row| {
-        let run = row.with_keys(&["name", "run", "breaks"])?.get("run")?;
-        let runs = list(columns.iter(), |column| {
-            let link = format!(
-                "{}{}{}",
-                run.str()?,
-                if run.str()?.contains('?') { '&' } else { '?' },
-                column.get("set")?.str()?
-            );
-            Ok(format!("Search {{ run: {link:?}, property: {property}, faults: Search::ONLY_THE_RUN, at_most: 0 }}"))
+    let rows = list(node.get("row")?.items()?, |node| {
+        let row = row(tree, node)?;
+        let mark = if row.run.contains('?') { '&' } else { '?' };
+        let runs = list(&columns, |column| {
+            let run = format!("{}{mark}{}", row.run, column.get("set")?.str()?).leak();
+            Ok(Search { run, property, faults: Search::ONLY_THE_RUN, at_most: 0 })
         })?;
-        let run = tree.link(run)?;
-        let breaks = list(row.items_of("breaks")?, Node::literal)?;
-        Ok(format!("Row {{ {}, run: {run}, breaks: &[{breaks}], runs: &[{runs}] }}", row.texts(&["name"])?))
+        Ok(Row { runs, ..row })
     })?;
     let columns = list(columns, |column| {
         column.with_keys(&["key", "name", "set"])?;
-        Ok(format!("({}, {})", column.get("name")?.text()?, column.get("key")?.literal()?))
+        Ok((column.text_of("name")?, column.get("key")?.kept()?))
     })?;
-    let texts = node.texts(&["title", "words"])?;
-    Ok(format!(
-        "const {{ Table {{ {texts}, columns: &[{columns}], rows: &[{rows}], faults: Search::ONLY_THE_RUN, at_most: 0 }} }}"
-    ))
+    Ok(Table {
+        title: node.text_of("title")?,
+        words: node.text_of("words")?,
+        columns,
+        rows,
+        faults: Search::ONLY_THE_RUN,
+        at_most: 0,
+    })
 }
 
-fn task(tree: &Tree, node: Node) -> Result<String> {
+fn row(tree: &Tree, node: Node) -> Result<Row> {
+    node.with_keys(&["name", "run", "breaks"])?;
+    let breaks = list(node.items_of("breaks")?, Node::kept)?;
+    Ok(Row { name: node.text_of("name")?, run: tree.link(node.get("run")?)?, breaks, runs: &[] })
+}
+
+fn task(tree: &Tree, node: Node) -> Result<Task> {
     let search = search(tree, node, &["asks", "hint", "barred", "attempt"])?;
-    let attempts = list(three(node, "attempt")?, |attempt| {
+    let attempts = three(node, "attempt", |attempt| {
         attempt.with_keys(&["name", "faults"])?;
-        Ok(format!("Attempt {{ {}, faults: &[{}] }}", attempt.texts(&["name"])?, faults(attempt.get("faults")?)?))
+        Ok(Attempt { name: attempt.text_of("name")?, faults: faults(attempt.get("faults")?)? })
     })?;
-    let texts = node.texts(&["asks", "hint"])?;
-    let barred = list(node.items_of("barred")?, Node::literal)?;
-    Ok(format!("Task {{ {texts}, search: {search}, barred: &[{barred}], attempts: [{attempts}] }}"))
+    let barred = list(node.items_of("barred")?, Node::kept)?;
+    Ok(Task { asks: node.text_of("asks")?, search, barred, hint: node.text_of("hint")?, attempts })
 }
 
-fn follow_up(tree: &Tree, node: Node) -> Result<String> {
+fn follow_up(tree: &Tree, node: Node) -> Result<FollowUp> {
     node.with_keys(&["card", "question", "often-heard", "better", "scenario"])?;
-    let often_heard = option(node.optional("often-heard"), Node::text)?;
-    let run = tree.scenario(node.get("scenario")?)?;
-    let card = option(node.optional("card"), |card| card.literal())?;
-    Ok(format!(
-        "FollowUp {{ {}, card: {card}, often_heard: {often_heard}, run: {run} }}",
-        node.texts(&["question", "better"])?
-    ))
+    Ok(FollowUp {
+        question: node.text_of("question")?,
+        card: node.maybe("card", Node::kept)?,
+        often_heard: node.maybe("often-heard", Node::text)?,
+        better: node.text_of("better")?,
+        run: tree.scenario(node.get("scenario")?)?,
+    })
 }

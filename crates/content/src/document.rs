@@ -1,5 +1,6 @@
 //! A TOML file whose values know their line, with typed accessors whose errors name file and line.
 
+use faultline_text::Text;
 use std::fmt;
 use std::path::{Path, PathBuf};
 use toml::Spanned;
@@ -46,7 +47,7 @@ enum Kind {
 
 impl Document {
     pub fn parse(path: PathBuf, text: &str) -> Result<Document> {
-        // Editors and checkouts on Windows add these; the generated code must not depend on them.
+        // Editors and checkouts on Windows add these; the content must not depend on them.
         let text = text.trim_start_matches('\u{feff}').replace("\r\n", "\n");
         let newlines: Vec<usize> = text.match_indices('\n').map(|(offset, _)| offset).collect();
         let line = |offset: usize| newlines.partition_point(|newline| *newline < offset) + 1;
@@ -180,9 +181,9 @@ impl<'a> Node<'a> {
         }
     }
 
-    /// The string as a Rust literal.
-    pub fn literal(self) -> Result<String> {
-        Ok(format!("{:?}", self.str()?))
+    /// The string, kept for as long as the program runs.
+    pub(crate) fn kept(self) -> Result<&'static str> {
+        Ok(kept(self.str()?))
     }
 
     /// The strings of a table with `en` and `zh`.
@@ -194,20 +195,27 @@ impl<'a> Node<'a> {
         Ok([self.get("en")?.str()?, self.get("zh")?.str()?])
     }
 
-    /// A table with `en` and `zh`, as a Rust expression.
-    pub fn text(self) -> Result<String> {
+    /// A table with `en` and `zh`.
+    pub(crate) fn text(self) -> Result<Text> {
         let [en, zh] = self.both_languages()?;
-        Ok(format!("Text::new({en:?}, {zh:?})"))
+        Ok(Text::new(kept(en), kept(zh)))
     }
 
-    /// The texts under these keys, as Rust fields of the same names.
-    pub fn texts(self, keys: &[&str]) -> Result<String> {
-        list(keys, |key| Ok(format!("{key}: {}", self.get(key)?.text()?)))
+    pub(crate) fn text_of(self, key: &str) -> Result<Text> {
+        self.get(key)?.text()
     }
 
-    /// A URL as a Rust literal.
-    pub fn url(self) -> Result<String> {
-        if self.str()?.starts_with("https://") { self.literal() } else { Err(self.error("expected an https:// URL")) }
+    /// The value under `key`, if there is one.
+    pub(crate) fn maybe<T>(self, key: &str, read: impl FnOnce(Node<'a>) -> Result<T>) -> Result<Option<T>> {
+        self.optional(key).map(read).transpose()
+    }
+
+    pub(crate) fn flag(self, key: &str) -> Result<bool> {
+        self.optional(key).map_or(Ok(false), Node::boolean)
+    }
+
+    pub(crate) fn url(self) -> Result<&'static str> {
+        if self.str()?.starts_with("https://") { self.kept() } else { Err(self.error("expected an https:// URL")) }
     }
 
     /// The `key=value` parts of a link's query, each with the node that holds it. A long query may be an array of strings.
@@ -224,12 +232,11 @@ impl<'a> Node<'a> {
     }
 }
 
-/// Rust expressions separated by commas.
-pub fn list<T>(items: impl IntoIterator<Item = T>, code: impl FnMut(T) -> Result<String>) -> Result<String> {
-    Ok(items.into_iter().map(code).collect::<Result<Vec<_>>>()?.join(",\n"))
+pub(crate) fn kept(text: &str) -> &'static str {
+    text.to_owned().leak()
 }
 
-/// A Rust `Option`.
-pub fn option<'a>(node: Option<Node<'a>>, code: impl FnOnce(Node<'a>) -> Result<String>) -> Result<String> {
-    node.map_or(Ok("None".to_owned()), |node| Ok(format!("Some({})", code(node)?)))
+/// Reads each item, and keeps the results for as long as the program runs.
+pub(crate) fn list<I, T>(items: impl IntoIterator<Item = I>, read: impl FnMut(I) -> Result<T>) -> Result<&'static [T]> {
+    Ok(items.into_iter().map(read).collect::<Result<Vec<_>>>()?.leak())
 }

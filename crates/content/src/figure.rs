@@ -5,6 +5,7 @@
 //! scenario's table, add the other language, and write nodes' names as mentions (`{@id}`).
 
 use crate::document::{Node, Result};
+use faultline_specs::annotation::Show;
 
 const CHARTS_MAX: i64 = 16;
 
@@ -42,7 +43,7 @@ pub enum Value<'a> {
     Without(Vec<Name<'a>>),
     Show(Show),
     /// Counted from 0.
-    Charts(Vec<i64>),
+    Charts(Vec<usize>),
     SubjectAt(&'a str),
     Culprit(&'a str),
     Fold(&'a str, Words<'a>),
@@ -63,14 +64,6 @@ pub struct Name<'a> {
 pub struct Words<'a> {
     pub en: &'a str,
     pub zh: &'a str,
-}
-
-#[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
-pub enum Show {
-    Steps,
-    Subject,
-    Both,
 }
 
 impl Author {
@@ -244,10 +237,10 @@ fn names(list: Node<'_>) -> Result<Vec<Name<'_>>> {
     Ok(names)
 }
 
-fn charts(list: Node) -> Result<Vec<i64>> {
+fn charts(list: Node) -> Result<Vec<usize>> {
     let mut positions = Vec::new();
     for number in list.items()? {
-        positions.push(number.number_in(1..=CHARTS_MAX)? - 1);
+        positions.push(number.number_in(1..=CHARTS_MAX)? as usize - 1);
     }
     Ok(positions)
 }

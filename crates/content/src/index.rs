@@ -1,4 +1,4 @@
-//! Compiles `contents.toml`, `subjects.toml`, `search.toml`, `references.toml` and the chapters' searchable text.
+//! Reads `contents.toml`, `subjects.toml`, `search.toml`, `references.toml` and the chapters' searchable text.
 //!
 //! # `subjects.toml` and `contents.toml`
 //!
@@ -37,15 +37,18 @@
 //! url = "https://…"
 //! ```
 
-use crate::document::{Node, Result, list, option};
+use crate::document::{Node, Result, kept, list};
 use crate::tree::Tree;
 use crate::{interview, sandboxes};
+use faultline_specs::search::{Kind, Paragraph, Topic};
+use faultline_specs::sources::Reference;
+use faultline_specs::subject::{Group, Subject};
 use std::collections::BTreeMap;
 
 /// In the order in which references are listed.
 const REFERENCE_KINDS: [&str; 3] = ["paper", "standard", "product"];
 
-pub fn subjects(tree: &Tree) -> Result<String> {
+pub fn groups(tree: &Tree) -> Result<&'static [Group]> {
     let mut unlisted = BTreeMap::new();
     for document in tree.named("subjects.toml") {
         for (id, node) in document.root().entries()? {
@@ -56,128 +59,110 @@ pub fn subjects(tree: &Tree) -> Result<String> {
     }
     let sandboxes = sandboxes::by_subject(tree, &|id| unlisted.contains_key(id))?;
     let groups = list(tree.groups()?, |group| {
-        let title = group.with_keys(&["title", "subjects"])?.get("title")?.text()?;
+        let title = group.with_keys(&["title", "subjects"])?.text_of("title")?;
         let subjects = list(group.get("subjects")?.items()?, |name| {
             let id = name.str()?;
             let node = unlisted.remove(id).ok_or_else(|| name.error(format!("unknown or repeated subject `{id}`")))?;
-            subject(tree, id, node)
+            subject(tree, id, node, sandboxes.get(id).copied())
         })?;
-        Ok(format!("Group {{ title: {title}, subjects: &[{subjects}] }}"))
+        Ok(Group { title, subjects })
     })?;
-    if let Some((id, node)) = unlisted.pop_first() {
-        return Err(node.error(format!("no group in contents.toml lists the subject `{id}`")));
+    match unlisted.pop_first() {
+        Some((id, node)) => Err(node.error(format!("no group in contents.toml lists the subject `{id}`"))),
+        None => Ok(groups),
     }
-    let chapters: Vec<&str> = tree.chapters().map(|(id, _)| id).collect();
-    let count = format!("pub const SCENARIO_COUNT: usize = {};", tree.scenario_count());
-    Ok(format!(
-        "const GROUPS: &[Group] = &[{groups}];\nconst CHAPTERS: &[&str] = &{chapters:?};\n{sandboxes}\n{count}\n"
-    ))
 }
 
-fn subject(tree: &Tree, id: &str, node: Node) -> Result<String> {
+fn subject(tree: &Tree, id: &str, node: Node, sandbox: Option<&'static str>) -> Result<Subject> {
     node.with_keys(&["name", "question", "picture", "scenarios", "protocol", "comparison"])?;
-    let name = node.get("name")?.text()?;
-    let question = node.get("question")?.text()?;
-    let scenarios = list(node.items_of("scenarios")?, |id| tree.scenario(id))?;
-    let picture = node.get("picture")?.literal()?;
-    let [protocol, comparison] = ["protocol", "comparison"].map(|key| option(node.optional(key), Node::literal));
-    Ok(format!(
-        "Subject {{ id: {id:?}, name: {name}, question: {question}, picture: {picture}, scenarios: &[{scenarios}], \
-         protocol: {}, comparison: {} }}",
-        protocol?, comparison?
-    ))
+    Ok(Subject {
+        id: kept(id),
+        name: node.text_of("name")?,
+        question: node.text_of("question")?,
+        picture: node.get("picture")?.kept()?,
+        scenarios: list(node.items_of("scenarios")?, |id| tree.scenario(id))?,
+        protocol: node.maybe("protocol", Node::kept)?,
+        comparison: node.maybe("comparison", Node::kept)?,
+        sandbox,
+        has_chapter: tree.chapters().any(|(chapter, _)| chapter == id),
+    })
 }
 
-pub fn topics(tree: &Tree) -> Result<String> {
-    let topics = list(tree.arrays("search.toml", "topic")?, |node| {
+pub fn topics(tree: &Tree) -> Result<&'static [Topic]> {
+    list(tree.arrays("search.toml", "topic")?, |node| {
         node.with_keys(&["words", "related", "scenarios"])?;
         if node.optional("words").or(node.optional("related")).is_none() {
             return Err(node.error("a topic needs `words` or `related`"));
         }
-        let words = list(node.items_of("words")?, Node::literal)?;
-        let related = list(node.items_of("related")?, Node::literal)?;
-        let scenarios = list(node.get("scenarios")?.items()?, |id| tree.scenario(id))?;
-        Ok(format!("Topic {{ words: &[{words}], related: &[{related}], scenarios: &[{scenarios}] }}"))
-    })?;
-    Ok(format!("&[{topics}]"))
+        Ok(Topic {
+            words: list(node.items_of("words")?, Node::kept)?,
+            related: list(node.items_of("related")?, Node::kept)?,
+            scenarios: list(node.get("scenarios")?.items()?, |id| tree.scenario(id))?,
+        })
+    })
 }
 
 /// The paragraphs of the chapters and of the interview path that the search indexes, each with the scenario that shows it. Steps and tasks are left
 /// out: they only narrate a run, and every indexed text adds to the page's size.
-pub fn paragraphs(tree: &Tree) -> Result<String> {
-    let chapters = list(tree.chapters(), |(id, node)| {
-        let guess = node.get("guess")?;
+pub fn paragraphs(tree: &Tree) -> Result<Vec<Paragraph>> {
+    let mut all = Vec::new();
+    for (id, node) in tree.chapters() {
+        let guessed = Some(node.get("guess")?.get("run")?);
         let fix = node.get("fix")?;
-        let mut paragraphs = vec![
-            paragraph(id, Some(guess.get("run")?), &[node.get("answer")?], "Answer")?,
-            paragraph(id, Some(guess.get("run")?), &[node.get("question")?, node.get("begins")?], "Prose")?,
-            paragraph(id, Some(fix.get("run")?), &[fix.get("words")?], "Prose")?,
-        ];
+        all.push(paragraph(id, guessed, &[node.get("answer")?], Kind::Answer)?);
+        all.push(paragraph(id, guessed, &[node.get("question")?, node.get("begins")?], Kind::Prose)?);
+        all.push(paragraph(id, Some(fix.get("run")?), &[fix.get("words")?], Kind::Prose)?);
         for (it, number) in node.items_of("follow-up")?.into_iter().zip(1..) {
-            paragraphs.push(paragraph(
-                id,
-                Some(it.get("scenario")?),
-                &[it.get("question")?, it.get("better")?],
-                &format!("FollowUp({number})"),
-            )?);
+            let texts = [it.get("question")?, it.get("better")?];
+            all.push(paragraph(id, Some(it.get("scenario")?), &texts, Kind::FollowUp(number))?);
         }
-        Ok(paragraphs.join(",\n"))
-    })?;
+    }
 
-    let mut all = vec![chapters];
-    for stop in interview::stops(tree)? {
-        let id = stop.get("id")?.str()?;
+    for stop in interview::stop_tables(tree)? {
+        let id = stop.get("id")?.kept()?;
         let mut alternatives = Vec::new();
         for table in stop.items_of("table")? {
             for row in table.items_of("row")? {
-                let name = row.get("name")?;
-                alternatives.push([name.get("en")?.str()?, name.get("zh")?.str()?]);
+                alternatives.push(row.get("name")?.both_languages()?.map(kept));
             }
         }
-        let kind = format!("Stop {{ id: {id:?}, alternatives: &{alternatives:?} }}");
         let chapter = stop.get("chapter").or_else(|_| stop.get("id"))?.str()?;
         let texts = match tree.chapters().find(|(own, _)| *own == id) {
             Some((_, chapter)) => [chapter.get("question")?, stop.get("short")?],
             None => [stop.get("question")?, stop.get("answer")?],
         };
-        all.push(paragraph(chapter, None, &texts, &kind)?);
+        all.push(paragraph(chapter, None, &texts, Kind::Stop { id, alternatives: alternatives.leak() })?);
     }
-    Ok(format!("&[{}]", all.join(",\n")))
+    Ok(all)
 }
 
 /// The texts joined, with the length of the first.
-fn paragraph(chapter: &str, run: Option<Node>, texts: &[Node], kind: &str) -> Result<String> {
+fn paragraph(chapter: &str, run: Option<Node>, texts: &[Node], kind: Kind) -> Result<Paragraph> {
     let link = run.map_or(Ok(""), Node::str)?;
     let scenario = link.trim_start_matches("1/").split('?').next().unwrap_or_default();
     let parts = |language: &str| texts.iter().map(|text| text.get(language)?.str()).collect::<Result<Vec<_>>>();
     let [en, zh] = [parts("en")?, parts("zh")?];
 
     let first_bytes = [&en, &zh].map(|parts| parts.first().map_or(0, |first| first.len()));
-    let [en, zh] = [en.join(" "), zh.concat()].map(|text| text.replace("**", ""));
-    Ok(format!(
-        "Paragraph {{ chapter: {chapter:?}, scenario: {scenario:?}, kind: Kind::{kind}, first_bytes: {first_bytes:?}, \
-         en: {en:?}, zh: {zh:?} }}"
-    ))
+    let [en, zh] = [en.join(" "), zh.concat()].map(|text| kept(&text.replace("**", "")));
+    Ok(Paragraph { chapter: kept(chapter), scenario: kept(scenario), kind, first_bytes, en, zh })
 }
 
-pub fn references(tree: &Tree) -> Result<String> {
+pub fn references(tree: &Tree) -> Result<Vec<Reference>> {
     let references = tree.arrays("references.toml", "reference")?.into_iter().map(reference);
     let mut references = references.collect::<Result<Vec<_>>>()?;
-    references.sort();
-    Ok(format!("&[{}]", list(references, |(_, code)| Ok(code))?))
+    references.sort_by_key(|(rank, reference)| (*rank, reference.names[0].to_lowercase(), reference.names));
+    Ok(references.into_iter().map(|(_, reference)| reference).collect())
 }
 
-/// A reference with its sort key: kind, then first name.
-fn reference(node: Node) -> Result<((usize, String), String)> {
-    node.with_keys(&["kind", "names", "title", "url"])?;
-    let kind = node.get("kind")?;
-    let url = node.get("url")?;
-    let names = node.get("names")?.items()?;
-    let rank = REFERENCE_KINDS.iter().position(|known| kind.str().is_ok_and(|kind| kind == *known));
+/// A reference after the rank of its kind.
+fn reference(node: Node) -> Result<(usize, Reference)> {
+    let kind = node.with_keys(&["kind", "names", "title", "url"])?.get("kind")?;
+    let rank = REFERENCE_KINDS.iter().position(|known| kind.string() == Some(known));
     let rank = rank.ok_or_else(|| kind.error(format!("expected one of {}", REFERENCE_KINDS.join(", "))))?;
-    let first = names.first().ok_or_else(|| node.error("a reference needs a name"))?.str()?.to_lowercase();
-    let names = list(names, Node::literal)?;
-    let title = node.get("title")?.literal()?;
-    let url = url.url()?;
-    Ok(((rank, first), format!("Reference {{ names: &[{names}], title: {title}, address: {url} }}")))
+    let names = list(node.get("names")?.items()?, Node::kept)?;
+    if names.is_empty() {
+        return Err(node.error("a reference needs a name"));
+    }
+    Ok((rank, Reference { names, title: node.get("title")?.kept()?, address: node.get("url")?.url()? }))
 }

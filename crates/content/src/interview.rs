@@ -1,4 +1,4 @@
-//! Compiles `crates/catalogue/src/interview.toml`, which lists the interview path as `[[part]]` tables. Each has a
+//! Reads `crates/catalogue/src/interview.toml`, which lists the interview path as `[[part]]` tables. Each has a
 //! `title` and its `[[part.stop]]` tables.
 //!
 //! # Keys of a stop
@@ -19,29 +19,30 @@
 //! `crates/site/src/interview/fundamentals.txt` maps each heading of the syllabus to its stop, and to terms that the
 //! stop must use. A test checks them and their order. `figures.txt` beside it lists what each figure must show.
 
-use crate::document::{Node, Result, list, option};
+use crate::document::{Node, Result, list};
 use crate::tree::Tree;
+use faultline_specs::interview::{Answer, Figure, Part, Point, Row, Stop, Table};
 
 /// The keys of a stop that has an answer of its own, and not that of the chapter with its ID.
 const OWN_KEYS: [&str; 4] = ["chapter", "name", "question", "answer"];
 
-pub fn stops(tree: &Tree) -> Result<Vec<Node<'_>>> {
+pub fn stop_tables(tree: &Tree) -> Result<Vec<Node<'_>>> {
     let parts = tree.arrays("interview.toml", "part")?;
     Ok(parts.iter().map(|part| part.items_of("stop")).collect::<Result<Vec<_>>>()?.concat())
 }
 
-/// `PARTS` is a separate table, so that the front page does not load the stops.
-pub fn compile(tree: &Tree) -> Result<String> {
-    let parts = list(tree.arrays("interview.toml", "part")?, |part| {
-        let title = part.with_keys(&["title", "stop"])?.get("title")?.text()?;
-        let ids = list(part.get("stop")?.items()?, |stop| stop.get("id")?.literal())?;
-        Ok(format!("Part {{ title: {title}, stops: &[{ids}] }}"))
-    })?;
-    let stops = list(stops(tree)?, |node| stop(tree, node))?;
-    Ok(format!("pub static PARTS: &[Part] = &[{parts}];\npub static STOPS: &[Stop] = &[{stops}];\n"))
+pub fn parts(tree: &Tree) -> Result<&'static [Part]> {
+    list(tree.arrays("interview.toml", "part")?, |part| {
+        let title = part.with_keys(&["title", "stop"])?.text_of("title")?;
+        Ok(Part { title, stops: list(part.get("stop")?.items()?, |stop| stop.get("id")?.kept())? })
+    })
 }
 
-fn stop(tree: &Tree, node: Node) -> Result<String> {
+pub fn stops(tree: &Tree) -> Result<&'static [Stop]> {
+    list(stop_tables(tree)?, |node| stop(tree, node))
+}
+
+fn stop(tree: &Tree, node: Node) -> Result<Stop> {
     let own_keys = if node.optional("chapter").is_some() { &OWN_KEYS[..] } else { &[] };
     node.with_keys(&[&["id", "short", "sandbox", "figures", "designs", "essay", "point", "table"], own_keys].concat())?;
 
@@ -50,50 +51,43 @@ fn stop(tree: &Tree, node: Node) -> Result<String> {
         return Err(chapter.error("no chapter has this ID"));
     }
 
-    let own = option(node.optional("chapter"), |_| {
-        Ok(format!("Answer {{ {} }}", node.texts(&["name", "question", "answer"])?))
-    })?;
-    let short = node.get("short")?.text()?;
-    let sandbox = option(node.optional("sandbox"), Node::literal)?;
     let figure = match node.optional("designs") {
-        Some(designs) => format!("Figure::Designs(&[{}])", list(designs.items()?, Node::literal)?),
-        None => format!("Figure::Runs(&[{}])", list(node.get("figures")?.items()?, |link| tree.link(link))?),
+        Some(designs) => Figure::Designs(list(designs.items()?, Node::kept)?),
+        None => Figure::Runs(list(node.get("figures")?.items()?, |link| tree.link(link))?),
     };
-    let essay = option(node.optional("essay"), Node::literal)?;
-    let points = list(node.items_of("point")?, |point| {
-        let text = point.with_keys(&["text", "scenario"])?.get("text")?.text()?;
-        Ok(format!(
-            "Point {{ text: {text}, scenario: {} }}",
-            option(point.optional("scenario"), |id| tree.scenario(id))?
-        ))
-    })?;
-    let tables = list(node.items_of("table")?, |it| table(tree, it))?;
-    let [id, chapter] = [node.get("id")?.literal()?, chapter.literal()?];
-    Ok(format!(
-        "Stop {{ id: {id}, chapter: {chapter}, own: {own}, short: {short}, sandbox: {sandbox}, figure: {figure}, \
-         essay: {essay}, points: &[{points}], tables: &[{tables}] }}"
-    ))
+    Ok(Stop {
+        id: node.get("id")?.kept()?,
+        chapter: chapter.kept()?,
+        own: node.maybe("chapter", |_| answer(node))?,
+        short: node.text_of("short")?,
+        sandbox: node.maybe("sandbox", Node::kept)?,
+        figure,
+        essay: node.maybe("essay", Node::kept)?,
+        points: list(node.items_of("point")?, |it| point(tree, it))?,
+        tables: list(node.items_of("table")?, |it| table(tree, it))?,
+    })
 }
 
-fn table(tree: &Tree, node: Node) -> Result<String> {
+fn answer(stop: Node) -> Result<Answer> {
+    Ok(Answer { name: stop.text_of("name")?, question: stop.text_of("question")?, answer: stop.text_of("answer")? })
+}
+
+fn point(tree: &Tree, node: Node) -> Result<Point> {
+    let text = node.with_keys(&["text", "scenario"])?.text_of("text")?;
+    Ok(Point { text, scenario: node.maybe("scenario", |id| tree.scenario(id))? })
+}
+
+fn table(tree: &Tree, node: Node) -> Result<Table> {
     node.with_keys(&["title", "words", "columns", "results", "row"])?;
-    let columns = node.get("columns")?.items()?;
+    let columns = list(node.get("columns")?.items()?, Node::text)?;
     let rows = list(node.get("row")?.items()?, |row| {
-        let cells = row.with_keys(&["name", "run", "cells"])?.get("cells")?.items()?;
+        let cells = list(row.with_keys(&["name", "run", "cells"])?.get("cells")?.items()?, Node::text)?;
         if cells.len() != columns.len() {
             return Err(row.error(format!("expected {} cells, one for each column", columns.len())));
         }
-
-        let name = row.get("name")?.text()?;
-        Ok(format!(
-            "Row {{ name: {name}, run: {}, cells: &[{}] }}",
-            tree.link(row.get("run")?)?,
-            list(cells, Node::text)?
-        ))
+        Ok(Row { name: row.text_of("name")?, run: tree.link(row.get("run")?)?, cells })
     })?;
 
-    let texts = node.texts(&["title", "words"])?;
-    let columns = list(columns, Node::text)?;
-    let results = list(node.get("results")?.items()?, Node::literal)?;
-    Ok(format!("Table {{ {texts}, columns: &[{columns}], results: &[{results}], rows: &[{rows}] }}"))
+    let results = list(node.get("results")?.items()?, Node::kept)?;
+    Ok(Table { title: node.text_of("title")?, words: node.text_of("words")?, columns, results, rows })
 }

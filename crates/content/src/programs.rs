@@ -1,4 +1,4 @@
-//! Compiles `program.toml`, the presentation of a catalogue program (`docs/internals/catalogue-programs.md`).
+//! Reads `program.toml`, the presentation of a catalogue program (`docs/internals/catalogue-programs.md`).
 //!
 //! # Expressions, templates and rules
 //!
@@ -88,239 +88,234 @@
 //!
 //! Cards and narration see a handler's changes at once. Properties and `why` see them once they are on disk.
 
-use crate::document::{Document, Node, Result, list, option};
+use crate::document::{Document, Node, Result, kept, list};
+use faultline_specs::program::{
+    ActionText, BandKind, Choice, Description, Expression, FieldView, Icon, Incident, MessageView, NodeView,
+    ParameterText, PropertyText, Query, Rule, Scope, Table, Template,
+};
+use faultline_text::Text;
 
-const ICONS: [&str; 7] = ["client", "server", "cache", "database", "coordinator", "balancer", "queue"];
-const BANDS: [&str; 6] = ["value", "held", "leader", "waiting", "false-belief", "wrong"];
-/// What every program has without declaring it.
-const COMMON_PARAMETERS: [&str; 3] = ["latency", "latency-model", "fsync"];
-const COMMON_PROPERTY: &str = "no-errors";
-
-pub fn has_property(program: Node, id: &str) -> bool {
-    id == COMMON_PROPERTY || program.optional("property").is_some_and(|all| all.optional(id).is_some())
-}
-
-/// Whether the program has this parameter and, if that has choices, this value.
-pub fn has_parameter(program: Node, key: &str, value: &str) -> bool {
-    let accepts = |parameter: Node| parameter.optional("choice").is_none_or(|all| all.optional(value).is_some());
-    COMMON_PARAMETERS.contains(&key)
-        || program.optional("parameter").and_then(|all| all.optional(key)).is_some_and(accepts)
-}
+const ICONS: [(&str, Icon); 7] = [
+    ("client", Icon::Client),
+    ("server", Icon::Server),
+    ("cache", Icon::Cache),
+    ("database", Icon::Database),
+    ("coordinator", Icon::Coordinator),
+    ("balancer", Icon::Balancer),
+    ("queue", Icon::Queue),
+];
+const BANDS: [(&str, BandKind); 6] = [
+    ("value", BandKind::Value),
+    ("held", BandKind::Held),
+    ("leader", BandKind::Leader),
+    ("waiting", BandKind::Waiting),
+    ("false-belief", BandKind::FalseBelief),
+    ("wrong", BandKind::Wrong),
+];
 
 /// `source` is the text of `program.py`.
-pub fn compile(document: &Document, source: &str) -> Result<String> {
+pub fn read(document: &Document, source: &str) -> Result<Description> {
     let texts =
         ["version", "name", "summary", "modelled", "not-modelled", "incident", "words", "clients", "natural-limits"];
     let tables = ["parameter", "property", "action", "node", "message", "narration"];
     let root = document.root().with_keys(&[&texts[..], &tables].concat())?;
-    let mut compiler = Compiler { scope: "Global".to_owned(), expressions: Vec::new() };
+
     let mut service = Vec::new();
     for (id, property) in root.entries_of("property")? {
-        service.extend(flag(property, "service")?.then_some(id));
+        service.extend(property.flag("service")?.then(|| kept(id)));
     }
-    let fields = [
-        ("source", format!("{source:?}")),
-        ("version", root.optional("version").map_or(Ok(1), |node| node.number_in(1..=u16::MAX.into()))?.to_string()),
-        ("name", root.get("name")?.text()?),
-        ("summary", root.get("summary")?.text()?),
-        ("modelled", slice(root.get("modelled")?.items()?, Node::text)?),
-        ("not_modelled", slice(root.get("not-modelled")?.items()?, Node::text)?),
-        ("incident", option(root.optional("incident"), |node| incident(root, node))?),
-        ("parameters", table(root, "parameter", |_, node| compiler.parameter(node))?),
-        ("properties", table(root, "property", |_, node| compiler.property(node))?),
-        ("service_properties", format!("&{service:?}")),
-        ("clients", slice(root.items_of("clients")?, |name| Ok(format!("{:?}", name.str()?)))?),
-        ("natural_limits", slice(root.items_of("natural-limits")?, |key| Ok(format!("{:?}", key.str()?)))?),
-        ("actions", table(root, "action", |_, node| action(node))?),
-        ("nodes", table(root, "node", |_, node| compiler.node(node))?),
-        ("messages", table(root, "message", |method, node| compiler.message(method, node))?),
-        ("narration", compiler.narration(root, source)?),
-        ("words", table(root, "words", |_, node| node.text())?),
-        ("expressions", slice(compiler.expressions, Ok)?),
-    ];
-    let fields = list(fields, |(name, code)| Ok(format!("{name}: {code}")))?;
-    Ok(format!(
-        "const ID: &str = {:?};\n\
-         static DESCRIPTION: Description = Description {{ {fields}, measures: MEASURES, entries: ENTRIES, sandboxes: SANDBOXES, annotations: ANNOTATIONS }};\n",
-        document.folder().replace('_', "-")
-    ))
+
+    let mut reader = Reader { scope: Scope::Global, expressions: Vec::new() };
+    Ok(Description {
+        source: kept(source),
+        version: root.maybe("version", |node| node.number_in(1..=u16::MAX.into()))?.unwrap_or(1) as u16,
+        name: root.text_of("name")?,
+        summary: root.text_of("summary")?,
+        modelled: list(root.get("modelled")?.items()?, Node::text)?,
+        not_modelled: list(root.get("not-modelled")?.items()?, Node::text)?,
+        incident: root.maybe("incident", |node| incident(root, node))?,
+        parameters: table(root, "parameter", |_, node| reader.parameter(node))?,
+        properties: table(root, "property", |_, node| reader.property(node))?,
+        service_properties: service.leak(),
+        clients: list(root.items_of("clients")?, Node::kept)?,
+        natural_limits: list(root.items_of("natural-limits")?, Node::kept)?,
+        actions: table(root, "action", |_, node| action(node))?,
+        nodes: table(root, "node", |_, node| reader.node(node))?,
+        messages: table(root, "message", |method, node| reader.message(method, node))?,
+        narration: reader.narration(root, source)?,
+        words: table(root, "words", |_, node| node.text())?,
+        expressions: reader.expressions.leak(),
+    })
 }
 
-struct Compiler {
-    /// The variant of `Scope` for the expressions that follow.
-    scope: String,
-    expressions: Vec<String>,
+struct Reader {
+    /// That of the expressions that follow.
+    scope: Scope,
+    expressions: Vec<Expression>,
 }
 
-impl Compiler {
-    fn parameter(&mut self, node: Node) -> Result<String> {
+impl Reader {
+    fn parameter(&mut self, node: Node) -> Result<ParameterText> {
         node.with_keys(&["name", "help", "source", "applies", "choice"])?;
-        let choices = slice(node.entries_of("choice")?, |(key, choice)| {
-            let name = choice.with_keys(&["name", "breaks"])?.get("name")?.text()?;
-            let breaks = option(choice.optional("breaks"), Node::literal)?;
-            Ok(format!("Choice {{ key: {key:?}, name: {name}, breaks: {breaks} }}"))
+        let choices = list(node.entries_of("choice")?, |(key, choice)| {
+            let name = choice.with_keys(&["name", "breaks"])?.text_of("name")?;
+            Ok(Choice { key: kept(key), name, breaks: choice.maybe("breaks", Node::kept)? })
         })?;
-        let texts = node.texts(&["name", "help", "source"])?;
-        let applies = self.condition(node, "applies")?;
-        Ok(format!("ParameterText {{ {texts}, applies: {applies}, choices: {choices} }}"))
+        Ok(ParameterText {
+            name: node.text_of("name")?,
+            help: node.text_of("help")?,
+            source: node.text_of("source")?,
+            applies: self.condition(node, "applies")?,
+            choices,
+        })
     }
 
-    fn property(&mut self, node: Node) -> Result<String> {
+    fn property(&mut self, node: Node) -> Result<PropertyText> {
         let title = node.with_keys(&["title", "broken", "so-far", "held", "why", "source", "service"])?.get("title")?;
-        let or_title = |key| node.optional(key).unwrap_or(title).text();
-        let so_far = or_title("so-far")?;
-        let broken = node.get("broken")?.text()?;
-        let held = or_title("held")?;
-        let why = option(node.optional("why"), |why| self.template(why))?;
-        let source = node.get("source")?.literal()?;
-        Ok(format!(
-            "PropertyText {{ title: {}, says: VerdictTexts {{ so_far: {so_far}, broken: {broken}, held: {held} }}, \
-             why: {why}, source: {source} }}",
-            title.text()?
-        ))
+        Ok(PropertyText {
+            title: title.text()?,
+            so_far: node.optional("so-far").unwrap_or(title).text()?,
+            broken: node.text_of("broken")?,
+            held: node.optional("held").unwrap_or(title).text()?,
+            why: node.maybe("why", |why| self.template(why))?,
+            source: node.get("source")?.kept()?,
+        })
     }
 
-    fn node(&mut self, node: Node) -> Result<String> {
+    fn node(&mut self, node: Node) -> Result<NodeView> {
         node.with_keys(&["title", "icon", "field", "status", "band", "alert", "voters"])?;
-        self.scope = "Node".to_owned();
-        let title = node.get("title")?.text()?;
-        let icon = variant("Icon", &ICONS, node.get("icon")?)?;
-        let fields = slice(node.items_of("field")?, |field| self.field(field))?;
-        let [status, alert] = ["status", "alert"].map(|key| self.rules(node, key, &[], |_| Ok("()".to_owned())));
-        let band =
-            self.rules(node, "band", &["short", "kind"], |rule| variant("BandKind", &BANDS, rule.get("kind")?))?;
-        let voters = node.optional("voters").map_or(Ok(0), |voters| voters.number_in(1..=u8::MAX.into()))?;
-        Ok(format!(
-            "NodeView {{ title: {title}, icon: {icon}, voters: {voters}, fields: {fields}, status: {}, band: {band}, \
-             alert: {} }}",
-            status?, alert?
-        ))
+        self.scope = Scope::Node;
+        Ok(NodeView {
+            title: node.text_of("title")?,
+            icon: one_of(&ICONS, node.get("icon")?)?,
+            voters: node.maybe("voters", |voters| voters.number_in(1..=u8::MAX.into()))?.unwrap_or(0) as u8,
+            fields: list(node.items_of("field")?, |field| self.field(field))?,
+            status: self.rules(node, "status", &[], |_| Ok(()))?,
+            alert: self.rules(node, "alert", &[], |_| Ok(()))?,
+            band: self.rules(node, "band", &["short", "kind"], |rule| one_of(&BANDS, rule.get("kind")?))?,
+        })
     }
 
-    fn field(&mut self, node: Node) -> Result<String> {
-        let start = format!("{}, {}", node.get("label")?.text()?, self.condition(node, "when")?);
+    fn field(&mut self, node: Node) -> Result<(Text, Option<Query>, FieldView)> {
+        let label = node.text_of("label")?;
+        let when = self.condition(node, "when")?;
         if let Some(log) = node.optional("log") {
             node.with_keys(&["label", "when", "log"])?;
-            return Ok(format!("({start}, FieldView::Log(Query({})))", self.expression(log.str()?)));
+            return Ok((label, when, FieldView::Log(self.expression(log.str()?))));
         }
+
         let text = self.template(node.with_keys(&["label", "when", "text", "wrong"])?.get("text")?)?;
-        Ok(format!("({start}, FieldView::Text {{ text: {text}, wrong: {} }})", self.condition(node, "wrong")?))
+        Ok((label, when, FieldView::Text { text, wrong: self.condition(node, "wrong")? }))
     }
 
-    fn message(&mut self, method: &str, node: Node) -> Result<String> {
-        let texts = node.with_keys(&["name", "gloss", "request", "response"])?.texts(&["name", "gloss"])?;
+    fn message(&mut self, method: &str, node: Node) -> Result<MessageView> {
+        node.with_keys(&["name", "gloss", "request", "response"])?;
         let mut labels = |key, scope| {
             self.scope = scope;
-            self.rules(node, key, &["short", "routine"], |rule| Ok(flag(rule, "routine")?.to_string()))
+            self.rules(node, key, &["short", "routine"], |rule| rule.flag("routine"))
         };
-        let request = labels("request", format!("Request({method:?})"))?;
-        let response = labels("response", "Response".to_owned())?;
-        Ok(format!("MessageView {{ {texts}, request: {request}, response: {response} }}"))
+        Ok(MessageView {
+            name: node.text_of("name")?,
+            gloss: node.text_of("gloss")?,
+            request: labels("request", Scope::Request(kept(method)))?,
+            response: labels("response", Scope::Response)?,
+        })
     }
 
-    fn narration(&mut self, root: Node, source: &str) -> Result<String> {
-        self.scope = "Node".to_owned();
+    fn narration(&mut self, root: Node, source: &str) -> Result<&'static [Rule<u16>]> {
+        self.scope = Scope::Node;
         self.rules(root, "narration", &["line"], |rule| {
             let node = rule.get("line")?;
-            let code = rule.get("line")?.str()?;
+            let code = node.str()?;
             match &(1..).zip(source.lines()).filter(|(_, line)| line.contains(code)).collect::<Vec<_>>()[..] {
-                [(number, _)] => Ok(number.to_string()),
+                [(number, _)] => Ok(*number),
                 lines => Err(node.error(format!("{} lines of program.py contain `{code}`; expected one", lines.len()))),
             }
         })
     }
 
-    fn rules(
+    fn rules<T>(
         &mut self,
         parent: Node,
         key: &str,
         more_keys: &[&str],
-        detail: impl Fn(Node) -> Result<String>,
-    ) -> Result<String> {
-        slice(parent.items_of(key)?, |rule| {
+        detail: impl Fn(Node) -> Result<T>,
+    ) -> Result<&'static [Rule<T>]> {
+        list(parent.items_of(key)?, |rule| {
             rule.with_keys(&[&["when", "text"], more_keys].concat())?;
-            let when = self.condition(rule, "when")?;
-            let text = self.template(rule.get("text")?)?;
-            let short = option(rule.optional("short"), |short| self.template(short))?;
-            Ok(format!("Rule {{ when: {when}, text: {text}, short: {short}, detail: {} }}", detail(rule)?))
+            Ok(Rule {
+                when: self.condition(rule, "when")?,
+                text: self.template(rule.get("text")?)?,
+                short: rule.maybe("short", |short| self.template(short))?,
+                detail: detail(rule)?,
+            })
         })
     }
 
-    fn condition(&mut self, parent: Node, key: &str) -> Result<String> {
-        option(parent.optional(key), |node| {
-            Ok(format!("Query({})", self.expression(&format!("bool({})", node.str()?))))
-        })
+    fn condition(&mut self, parent: Node, key: &str) -> Result<Option<Query>> {
+        parent.maybe(key, |node| Ok(self.expression(&format!("bool({})", node.str()?))))
     }
 
-    fn template(&mut self, node: Node) -> Result<String> {
+    fn template(&mut self, node: Node) -> Result<Template> {
         let (en, zh) = match node.str() {
             Ok(_) => (node, node),
             Err(_) => (node.with_keys(&["en", "zh"])?.get("en")?, node.get("zh")?),
         };
-        Ok(format!("Template(Text::new({:?}, {:?}))", self.indexed(en)?, self.indexed(zh)?))
+        Ok(Template(Text::new(self.indexed(en)?, self.indexed(zh)?)))
     }
 
     /// Replaces each expression in braces with its index.
-    fn indexed(&mut self, node: Node) -> Result<String> {
+    fn indexed(&mut self, node: Node) -> Result<&'static str> {
         let mut text = String::new();
         let mut code = String::new();
         let mut depth = 0;
         for letter in node.str()?.chars() {
             match (letter, depth) {
                 ('}', 0) => return Err(node.error("a `}` has no `{`")),
-                ('}', 1) => text += &format!("{}}}", self.expression(&std::mem::take(&mut code))),
+                ('}', 1) => text += &format!("{}}}", self.expression(&std::mem::take(&mut code)).0),
                 (_, 0) => text.push(letter),
                 _ => code.push(letter),
             }
             depth += i32::from(letter == '{') - i32::from(letter == '}');
         }
-        if depth == 0 { Ok(text) } else { Err(node.error("a `{` has no `}`")) }
+        if depth == 0 { Ok(text.leak()) } else { Err(node.error("a `{` has no `}`")) }
     }
 
-    fn expression(&mut self, code: &str) -> usize {
-        let expression = format!("Expression {{ code: {code:?}, scope: Scope::{} }}", self.scope);
-        self.expressions.iter().position(|known| *known == expression).unwrap_or_else(|| {
+    fn expression(&mut self, code: &str) -> Query {
+        let expression = Expression { code: kept(code), scope: self.scope };
+        let index = self.expressions.iter().position(|known| *known == expression).unwrap_or_else(|| {
             self.expressions.push(expression);
             self.expressions.len() - 1
-        })
+        });
+        Query(index as u16)
     }
 }
 
-fn action(node: Node) -> Result<String> {
-    Ok(format!("ActionText {{ {} }}", node.with_keys(&["name", "help"])?.texts(&["name", "help"])?))
+fn action(node: Node) -> Result<ActionText> {
+    node.with_keys(&["name", "help"])?;
+    Ok(ActionText { name: node.text_of("name")?, help: node.text_of("help")? })
 }
 
-fn incident(program: Node, node: Node) -> Result<String> {
-    let fix = node.with_keys(&["story", "source", "url", "fix"])?.get("fix")?;
-    if !has_parameter(program, fix.str()?, "on") {
-        return Err(fix.error(format!("this program has no switch `{}`", fix.str()?)));
+fn incident(program: Node, node: Node) -> Result<Incident> {
+    let key = node.with_keys(&["story", "source", "url", "fix"])?.get("fix")?;
+    let fix = key.kept()?;
+    if program.optional("parameter").and_then(|all| all.optional(fix)).is_none() {
+        return Err(key.error(format!("this program has no switch `{fix}`")));
     }
-    let story = node.get("story")?.text()?;
-    let source = node.get("source")?.literal()?;
-    let url = node.get("url")?.url()?;
-    Ok(format!(
-        "faultline_protocol::Incident {{ story: {story}, source: {source}, url: {url}, fix: {} }}",
-        fix.literal()?
-    ))
+    Ok(Incident {
+        story: node.text_of("story")?,
+        source: node.get("source")?.kept()?,
+        url: node.get("url")?.url()?,
+        fix,
+    })
 }
 
-fn flag(parent: Node, key: &str) -> Result<bool> {
-    parent.optional(key).map_or(Ok(false), Node::boolean)
+fn one_of<T: Copy>(known: &[(&str, T)], node: Node) -> Result<T> {
+    let found = known.iter().find(|(word, _)| node.string() == Some(word));
+    let words: Vec<&str> = known.iter().map(|(word, _)| *word).collect();
+    found.map(|(_, value)| *value).ok_or_else(|| node.error(format!("expected one of {}", words.join(", "))))
 }
 
-/// `false-belief` as `BandKind::FalseBelief`.
-fn variant(name: &str, known: &[&str], node: Node) -> Result<String> {
-    if !known.contains(&node.str()?) {
-        return Err(node.error(format!("expected one of {}", known.join(", "))));
-    }
-    let variant: String = node.str()?.split('-').map(|word| word[..1].to_uppercase() + &word[1..]).collect();
-    Ok(format!("{name}::{variant}"))
-}
-
-fn slice<T>(items: impl IntoIterator<Item = T>, code: impl FnMut(T) -> Result<String>) -> Result<String> {
-    Ok(format!("&[{}]", list(items, code)?))
-}
-
-fn table(parent: Node, key: &str, mut code: impl FnMut(&str, Node) -> Result<String>) -> Result<String> {
-    slice(parent.entries_of(key)?, |(key, node)| Ok(format!("({key:?}, {})", code(key, node)?)))
+fn table<T>(parent: Node, key: &str, mut read: impl FnMut(&str, Node) -> Result<T>) -> Result<Table<T>> {
+    list(parent.entries_of(key)?, |(key, node)| Ok((kept(key), read(key, node)?)))
 }

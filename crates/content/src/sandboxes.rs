@@ -1,4 +1,4 @@
-//! Compiles the `[sandbox.<id>]` tables of `scenarios.toml`. A sandbox's ID begins with its protocol's and ends in `-sandbox`.
+//! Reads the `[sandbox.<id>]` tables of `scenarios.toml`. A sandbox's ID begins with its protocol's and ends in `-sandbox`.
 //!
 //! - `title`, `hint`: its name, and what to try. The hint stays on screen if there are no tries, so it must not
 //!   describe the current state.
@@ -9,50 +9,42 @@
 //! check them. A sandbox has a `grid` with the nodes of all its tries, at most 8, and at most 6 `controls`, the most inviting
 //! first. Its first try is of the kind `work`, and every try says what it `shows`.
 
-use crate::document::{Node, Result, list};
+use crate::document::{Document, Node, Result, kept};
 use crate::figure::description;
-use crate::scenarios::Compiler;
+use crate::scenarios::run;
 use crate::tree::Tree;
+use faultline_specs::scenario::{SANDBOX_SUFFIX, Sandbox, ScenarioSpec};
 use std::collections::BTreeMap;
 
 const OWN_KEYS: [&str; 5] = ["title", "hint", "subjects", "about", "run"];
 
-pub fn compile(root: Node, compiler: &mut Compiler) -> Result<String> {
-    let all = list(root.entries_of("sandbox")?, |(id, node)| sandbox(id, node, compiler))?;
-    Ok(format!("pub static SANDBOXES: &[Sandbox] = &[{all}];\n"))
+pub fn read(scenarios: &Document) -> Result<Vec<Sandbox>> {
+    scenarios.root().entries_of("sandbox")?.into_iter().map(|(id, node)| sandbox(id, node)).collect()
 }
 
-/// The table from subjects to their sandboxes.
-pub fn by_subject(tree: &Tree, is_subject: &dyn Fn(&str) -> bool) -> Result<String> {
+/// The IDs of the sandboxes, by those of their subjects.
+pub fn by_subject<'a>(tree: &'a Tree, is_subject: &dyn Fn(&str) -> bool) -> Result<BTreeMap<&'a str, &'static str>> {
     let mut table = BTreeMap::new();
     for document in tree.named("scenarios.toml") {
         for (id, node) in document.root().entries_of("sandbox")? {
             for name in node.items_of("subjects")? {
                 let subject = name.str()?;
-                if !is_subject(subject) || table.insert(subject, id).is_some() {
+                if !is_subject(subject) || table.insert(subject, kept(id)).is_some() {
                     return Err(name.error(format!("`{subject}` is no subject, or already has a sandbox")));
                 }
             }
         }
     }
-    Ok(format!("const SANDBOXES: &[(&str, &str)] = &{:?};", Vec::from_iter(table)))
+    Ok(table)
 }
 
-fn sandbox(id: &str, node: Node, compiler: &mut Compiler) -> Result<String> {
-    if !id.ends_with("-sandbox") {
-        return Err(node.error("a sandbox's ID ends with `-sandbox`"));
+fn sandbox(id: &str, node: Node) -> Result<Sandbox> {
+    if !id.ends_with(SANDBOX_SUFFIX) {
+        return Err(node.error(format!("a sandbox's ID ends with `{SANDBOX_SUFFIX}`")));
     }
 
-    let title = node.get("title")?.text()?;
-    let hint = node.get("hint")?.text()?;
-    let about = compiler.property(node.get("about")?.str()?, node.get("about")?);
-    let run = compiler.run(node.optional("run").map_or(Ok(Vec::new()), Node::query)?)?;
-    let spec = format!(
-        "ScenarioSpec {{ id: {id:?}, question: {title}, answer: {hint}, about: {about}, {run} \
-         rests_on: None, suggestions: &[], expected: Expectations::of(&[]) }}"
-    );
-
+    let spec = ScenarioSpec { question: node.text_of("title")?, answer: node.text_of("hint")?, ..run(id, node)? };
     let lines = description(node, &|key| !OWN_KEYS.contains(&key))?;
     let figure: String = lines.iter().map(|(line, _)| format!("{line}\n")).collect();
-    Ok(format!("Sandbox {{ spec: {spec}, figure: {figure:?} }}"))
+    Ok(Sandbox { spec, figure: figure.leak() })
 }

@@ -1,6 +1,10 @@
 use crate::document::{Document, Result};
 use crate::tree::Tree;
 use crate::{annotations, chapters, index, programs, scenarios};
+use faultline_specs::annotation::{Annotation, Figure};
+use faultline_specs::program::{Description, Scope};
+use faultline_specs::scenario::{Expected, ScenarioSpec};
+use faultline_text::Text;
 
 const SCENARIOS: &str = r#"[suggestion.restart]
 name.en = "Restart"
@@ -22,8 +26,13 @@ fn document(name: &str, text: &str) -> Result<Document> {
     Document::parse(name.into(), text)
 }
 
-fn compiled(text: &str) -> Result<String> {
-    scenarios::compile(&document("scenarios.toml", text)?, None)
+fn read(text: &str) -> Result<Vec<ScenarioSpec>> {
+    scenarios::read(&document("scenarios.toml", text)?)
+}
+
+fn annotated(text: &str) -> Result<Figure> {
+    let mut figures = annotations::read(Some(&document("a.toml", text)?), &document("scenarios.toml", SCENARIOS)?)?;
+    Ok(figures.remove(0).1)
 }
 
 fn tree(files: &[(&str, &str)]) -> Result<Tree> {
@@ -39,40 +48,31 @@ fn assert_error<T>(result: Result<T>, start: &str) {
 
 #[test]
 fn a_run_is_split_into_the_fields_of_its_entry() {
-    let code = compiled(SCENARIOS).unwrap();
-    let fields = r#"parameters: &[("nodes", "3")], seed: 7, faults: &["crash=c@12ms"], until: Span::micros(1500000)"#;
-    assert!(code.contains(fields), "{code}");
+    let ScenarioSpec { parameters, seed, faults, until_micros, .. } = read(SCENARIOS).unwrap().remove(0);
+    assert_eq!((parameters, seed, faults, until_micros), (&[("nodes", "3")][..], 7, &["crash=c@12ms"][..], 1_500_000));
 }
 
 #[test]
-fn names_declared_in_rust_become_assertions_with_their_line() {
-    let code = compiled(SCENARIOS).unwrap();
-    assert!(code.contains(r#"has_parameter::<Owner>("nodes", "3"), "{}", "scenarios.toml:11: "#), "{code}");
-    assert!(code.contains(r#"has_property::<Owner>("agreement"), "{}", "scenarios.toml:12: "#), "{code}");
+fn a_scenario_overrides_its_baseline() {
+    let text = format!("{SCENARIOS}[baseline.usual]\nagreement.violated = 'a'\nvalidity.not-yet = 'b'");
+    let verdicts: Vec<_> = read(&text).unwrap()[0].expected.iter().map(|it| (it.property, it.verdict)).collect();
+    assert_eq!(verdicts, [("agreement", Expected::Holds), ("validity", Expected::NotYet)]);
 }
 
 #[test]
 fn a_wrong_annotation_is_an_error_on_its_line() {
-    let compiled =
-        |text| annotations::compile(Some(&document("a.toml", text)?), &document("scenarios.toml", SCENARIOS)?);
-    assert!(
-        compiled("[demo-crash]\ncharts = [1]")
-            .unwrap()
-            .contains("Annotation::Charts(std::borrow::Cow::Borrowed(&[0]))")
-    );
-    assert_error(compiled("[demo-crash]\ndigest = '12'"), "a.toml:2: expected the first eight");
-    assert_error(compiled("[demo-crush]"), "a.toml:1: this protocol has no scenario `demo-crush`");
-    assert_error(compiled("[demo-crash]\nshow = 'all'"), "a.toml:2: unknown picture `all`");
-    assert_error(compiled("[demo-crash.row.'c starts']\nnote.en = 'Why'"), "a.toml:2: missing key `zh`");
+    assert_eq!(annotated("[demo-crash]\ncharts = [1]").unwrap().annotations(), [Annotation::Charts(vec![0].into())]);
+    assert_error(annotated("[demo-crash]\ndigest = '12'"), "a.toml:2: expected the first eight");
+    assert_error(annotated("[demo-crush]"), "a.toml:1: this protocol has no scenario `demo-crush`");
+    assert_error(annotated("[demo-crash]\nshow = 'all'"), "a.toml:2: unknown picture `all`");
+    assert_error(annotated("[demo-crash.row.'c starts']\nnote.en = 'Why'"), "a.toml:2: missing key `zh`");
 }
 
 #[test]
 fn annotations_apply_in_the_order_of_their_keys_and_a_user_has_other_keys() {
-    let compiled =
-        |text| annotations::compile(Some(&document("a.toml", text)?), &document("scenarios.toml", SCENARIOS)?);
-    let code = compiled("[demo-crash]\nomit = ['a']\nkeep = ['b']").unwrap();
-    assert!(code.find("Keep(").unwrap() < code.find("Omit(").unwrap(), "{code}");
-    assert_error(compiled("[demo-crash]\ntitle = 'Ours'"), "a.toml:2: unknown key `title`; expected one of digest, ");
+    let figure = annotated("[demo-crash]\nomit = ['a']\nkeep = ['b']").unwrap();
+    assert!(matches!(figure.annotations(), [Annotation::Keep(_), Annotation::Omit(_)]), "{figure:?}");
+    assert_error(annotated("[demo-crash]\ntitle = 'Ours'"), "a.toml:2: unknown key `title`; expected one of digest, ");
 }
 
 #[test]
@@ -89,9 +89,10 @@ fn an_answer_must_use_its_required_terms() {
 }
 
 #[test]
-fn a_file_saved_on_windows_compiles_to_the_same_code() {
+fn a_file_saved_on_windows_has_the_same_content() {
     let saved = format!("\u{feff}{}", SCENARIOS.replace('\n', "\r\n"));
-    assert_eq!(compiled(&saved).unwrap(), compiled(SCENARIOS).unwrap());
+    let packed = |text| postcard::to_allocvec(&read(text).unwrap()).unwrap();
+    assert_eq!(packed(&saved), packed(SCENARIOS));
 }
 
 #[test]
@@ -111,7 +112,7 @@ fn mistakes_in_scenarios_are_reported_with_their_line() {
         (".holds", "", "14: write `agreement.<verdict>"),
         ("fault = \"restart=c@now\"", "instead = \"nodes=2\"", "4: `nodes` is not a fault"),
     ] {
-        assert_error(compiled(&SCENARIOS.replace(right, wrong)), &format!("scenarios.toml:{error}"));
+        assert_error(read(&SCENARIOS.replace(right, wrong)), &format!("scenarios.toml:{error}"));
     }
 }
 
@@ -119,8 +120,8 @@ fn mistakes_in_scenarios_are_reported_with_their_line() {
 fn references_between_files_are_checked() {
     let search = tree(&[("search.toml", "[[topic]]\nwords = [\"crash\"]\nscenarios = [\"demo-crush\"]")]).unwrap();
     assert_error(index::topics(&search), "search.toml:3: unknown scenario `demo-crush`");
-    assert_error(index::subjects(&tree(&[("subjects.toml", "\n[demo]")]).unwrap()), "subjects.toml:2: no group");
-    assert_error(chapters::compile(&tree(&[("demo.chapter.toml", "")]).unwrap()), "demo.chapter.toml:1: no group");
+    assert_error(index::groups(&tree(&[("subjects.toml", "\n[demo]")]).unwrap()), "subjects.toml:2: no group");
+    assert_error(chapters::read(&tree(&[("demo.chapter.toml", "")]).unwrap()), "demo.chapter.toml:1: no group");
     assert_error(tree(&[("scenarios.toml", SCENARIOS)]), "scenarios.toml:6: another protocol already has");
     assert_error(tree(&[("scenario.toml", "")]), "scenario.toml:1: unknown file");
 }
@@ -135,15 +136,15 @@ line = "count += 1"
 text = { en = "{self} counts {len({1, 2})}", zh = "{len({1, 2})}：{self}" }
 "#;
 
-fn described(text: &str) -> Result<String> {
-    programs::compile(&document("program.toml", text)?, "count = 0\ncount += 1\n")
+fn described(text: &str) -> Result<Description> {
+    programs::read(&document("program.toml", text)?, "count = 0\ncount += 1\n")
 }
 
 #[test]
 fn both_languages_of_a_template_share_its_expressions() {
-    let code = described(PROGRAM).unwrap();
-    assert!(code.contains(r#"Text::new("{0} counts {1}", "{1}：{0}")), short: None, detail: 2"#), "{code}");
-    assert!(code.contains(r#"code: "len({1, 2})", scope: Scope::Node"#), "{code}");
+    let Description { narration, expressions, .. } = described(PROGRAM).unwrap();
+    assert_eq!((&narration[0].text.0, narration[0].detail), (&Text::new("{0} counts {1}", "{1}：{0}"), 2));
+    assert!(expressions[1].code == "len({1, 2})" && expressions[1].scope == Scope::Node);
 }
 
 #[test]
@@ -157,25 +158,4 @@ fn mistakes_in_a_program_description_are_reported_with_their_line() {
     ] {
         assert_error(described(&PROGRAM.replace(right, wrong)), &format!("program.toml:{error}"));
     }
-    let scenarios = document("scenarios.toml", SCENARIOS).unwrap();
-    let program = document("program.toml", PROGRAM).unwrap();
-    let code = scenarios::compile(&scenarios, Some(&program)).unwrap();
-    assert!(code.contains(r#"assert!(false, "{}", "scenarios.toml:12: this protocol has no property"#), "{code}");
-}
-
-#[test]
-fn a_family_is_rebuilt_for_its_scenarios_and_programs_but_not_for_its_chapters() {
-    let families = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("../protocols");
-    let is_watched = |family: &str, file: &str| {
-        let folder = families.join(family).join("src");
-        let file = folder.join(file);
-        assert!(file.is_file(), "{} is missing", file.display());
-        crate::tree::family_inputs(&folder).is_ok_and(|inputs| inputs.iter().any(|input| file.starts_with(input)))
-    };
-
-    assert!(is_watched("locks", "redis_lock/scenarios.toml"));
-    assert!(is_watched("systems", "github_2018/program.py"));
-    assert!(is_watched("systems", "github_2018/program.toml"));
-    assert!(!is_watched("locks", "redis_lock/redis-lock.chapter.toml"));
-    assert!(!is_watched("locks", "redis_lock/references.toml"));
 }

@@ -1,7 +1,7 @@
 //! All content files under some folders.
 
 use crate::document::{Document, Error, Node, Result};
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};
 
@@ -17,34 +17,31 @@ const FILES: [&str; 9] = [
     "subjects.toml",
 ];
 const CHAPTER_SUFFIX: &str = ".chapter.toml";
+const SOURCE: &str = "program.py";
 
 pub struct Tree {
     documents: Vec<Document>,
     scenarios: BTreeSet<String>,
+    /// The programs' sources, by their paths.
+    sources: BTreeMap<PathBuf, String>,
 }
 
 impl Tree {
-    /// Reads all content in the `src` folders of crates, and asks Cargo to watch these folders.
+    /// Reads all content in and below these folders.
     pub fn read(folders: &[PathBuf]) -> Result<Tree> {
         let mut documents = Vec::new();
+        let mut sources = BTreeMap::new();
         for folder in folders {
-            watch(folder);
-            for path in toml_files(folder)? {
-                documents.push(read_document(folder, &path)?);
+            for path in files(folder)? {
+                let read = || fs::read_to_string(&path).map_err(|error| Error::in_file(&path, error));
+                if is_toml(&path) {
+                    documents.push(Document::parse(shown(&path), &read()?)?);
+                } else if path.ends_with(SOURCE) {
+                    sources.insert(shown(&path), read()?);
+                }
             }
         }
-        Tree::of(documents)
-    }
-
-    /// Reads only the content that is compiled into a family, and asks Cargo to watch only that.
-    pub fn read_family(folder: &Path) -> Result<Tree> {
-        let inputs = family_inputs(folder)?;
-        for path in inputs.iter() {
-            watch(path);
-        }
-
-        let documents = inputs.iter().filter(|path| is_toml(path)).map(|path| read_document(folder, path));
-        Tree::of(documents.collect::<Result<_>>()?)
+        Ok(Tree { sources, ..Tree::of(documents)? })
     }
 
     pub fn of(documents: Vec<Document>) -> Result<Tree> {
@@ -63,7 +60,7 @@ impl Tree {
                 }
             }
         }
-        Ok(Tree { documents, scenarios })
+        Ok(Tree { documents, scenarios, sources: BTreeMap::new() })
     }
 
     pub fn named(&self, name: &str) -> impl Iterator<Item = &Document> {
@@ -75,8 +72,12 @@ impl Tree {
         self.documents.iter().filter_map(|file| Some((file_name(file).strip_suffix(CHAPTER_SUFFIX)?, file.root())))
     }
 
-    pub fn scenario_count(&self) -> usize {
-        self.scenarios.len()
+    /// The source of the program that a `program.toml` describes.
+    pub fn source_beside(&self, document: &Document) -> Result<&str> {
+        let source = self.sources.get(&document.path.with_file_name(SOURCE));
+        source
+            .map(String::as_str)
+            .ok_or_else(|| document.root().error(format!("there is no {SOURCE} beside this file")))
     }
 
     /// The groups of the front page.
@@ -90,19 +91,19 @@ impl Tree {
         Ok(arrays.collect::<Result<Vec<_>>>()?.concat())
     }
 
-    /// The ID of a scenario that exists, as a Rust literal.
-    pub fn scenario(&self, node: Node) -> Result<String> {
+    /// The ID of a scenario that exists.
+    pub fn scenario(&self, node: Node) -> Result<&'static str> {
         let id = node.str()?;
-        if self.scenarios.contains(id) { node.literal() } else { Err(node.error(format!("unknown scenario `{id}`"))) }
+        if self.scenarios.contains(id) { node.kept() } else { Err(node.error(format!("unknown scenario `{id}`"))) }
     }
 
-    /// A link to a scenario that exists or to a protocol, after which scenarios are named, as a Rust literal.
-    pub fn link(&self, node: Node) -> Result<String> {
+    /// A link to a scenario that exists or to a protocol, after which scenarios are named.
+    pub fn link(&self, node: Node) -> Result<&'static str> {
         let path = node.str()?.split('?').next().unwrap_or_default();
         let id = path.strip_prefix("1/").ok_or_else(|| node.error("a link begins with `1/`"))?;
         let prefix = format!("{id}-");
         if self.scenarios.contains(id) || self.scenarios.iter().any(|scenario| scenario.starts_with(&prefix)) {
-            return node.literal();
+            return node.kept();
         }
         Err(node.error(format!("unknown scenario or protocol `{id}`")))
     }
@@ -112,47 +113,22 @@ fn file_name(document: &Document) -> &str {
     document.path.file_name().and_then(|name| name.to_str()).unwrap_or_default()
 }
 
-fn watch(path: &Path) {
-    println!("cargo::rerun-if-changed={}", path.display());
+/// Errors name a file from the workspace's root, as the compiler's do.
+fn shown(path: &Path) -> PathBuf {
+    let root = path.ancestors().find(|ancestor| ancestor.ends_with("crates")).and_then(Path::parent);
+    root.and_then(|root| path.strip_prefix(root).ok()).unwrap_or(path).to_owned()
 }
 
-/// The files and folders on which a family's generated code depends. Its chapters are not among them.
-pub fn family_inputs(folder: &Path) -> Result<Vec<PathBuf>> {
-    // A new protocol is listed here.
-    let mut inputs = vec![folder.join("lib.rs")];
-
-    for module in entries(folder)?.into_iter().filter(|path| path.is_dir()) {
-        let files = ["scenarios.toml", "annotations.toml", "program.toml", "program.py"].map(|name| module.join(name));
-        let [has_scenarios, has_annotations, has_description, has_source] = files.each_ref().map(|file| file.is_file());
-        inputs.extend(files.into_iter().filter(|file| file.is_file()));
-
-        // Cargo cannot wait for a missing file, so an unfinished protocol is watched as a whole.
-        if !has_scenarios || !has_annotations || has_description != has_source {
-            inputs.push(module);
-        }
-    }
-    Ok(inputs)
-}
-
-fn read_document(folder: &Path, path: &Path) -> Result<Document> {
-    let text = fs::read_to_string(path).map_err(|error| Error::in_file(path, error))?;
-
-    // Errors name the file from the workspace's root, as the compiler's do.
-    let root = folder.ancestors().find(|ancestor| ancestor.ends_with("crates")).and_then(Path::parent);
-    let shown = root.and_then(|root| path.strip_prefix(root).ok()).unwrap_or(path);
-    Document::parse(shown.to_owned(), &text)
-}
-
-fn toml_files(folder: &Path) -> Result<Vec<PathBuf>> {
-    let mut files = Vec::new();
+fn files(folder: &Path) -> Result<Vec<PathBuf>> {
+    let mut all = Vec::new();
     for path in entries(folder)? {
         if path.is_dir() {
-            files.extend(toml_files(&path)?);
-        } else if is_toml(&path) {
-            files.push(path);
+            all.extend(files(&path)?);
+        } else {
+            all.push(path);
         }
     }
-    Ok(files)
+    Ok(all)
 }
 
 fn is_toml(path: &Path) -> bool {

@@ -2,7 +2,7 @@
 
 use crate::ShownRun;
 use crate::difference::carried_faults;
-use faultline_protocol::entry::SuggestedChange;
+use faultline_protocol::scenario::SuggestedChange;
 use faultline_protocol::{Parameter, ScenarioSpec};
 use faultline_scenario::Scenario;
 use faultline_scenario::catalogue::{Listed, scenarios_of};

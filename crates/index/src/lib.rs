@@ -1,6 +1,6 @@
 //! Indexes over the catalogue: the subjects of the front page, search words, full-text lookup and cited sources.
 //!
-//! `faultline-content` compiles [`subjects`], [`interview`], [`topics`], [`references`] and [`limits`] from the content
+//! [`subjects`], [`interview`], [`topics`], [`references`] and [`limits`] come from the content
 //! files. [`front`] has the front page's texts. [`lookup`] is the search field and `faultline list`, and documents how
 //! their results are ranked.
 

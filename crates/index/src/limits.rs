@@ -1,22 +1,14 @@
 //! Which of the things that a model leaves out could change a property's verdict.
 
+use faultline_catalogue::content::limits;
 use faultline_scenario::Scenario;
 use faultline_text::Text;
-
-/// An entry of a protocol's "Not modelled" list.
-struct Limit {
-    protocol: &'static str,
-    /// The first words of its English text.
-    begins: &'static str,
-    properties: &'static [&'static str],
-}
-
-static LIMITS: &[Limit] = include!(concat!(env!("OUT_DIR"), "/limits.rs"));
 
 /// The entries of the scenario's "Not modelled" list that matter for a property. For a user's program they all may.
 pub fn limits_of(scenario: &Scenario, property: &str) -> Vec<&'static Text> {
     let protocol = scenario.protocol;
-    let limits = LIMITS.iter().filter(|limit| limit.protocol == protocol.id() && limit.properties.contains(&property));
+    let limits =
+        limits().iter().filter(|limit| limit.protocol == protocol.id() && limit.properties.contains(&property));
     let matters = |entry: &&Text| {
         scenario.own_source().is_some() || limits.clone().any(|limit| entry.en.starts_with(limit.begins))
     };
@@ -27,12 +19,13 @@ pub fn limits_of(scenario: &Scenario, property: &str) -> Vec<&'static Text> {
 mod tests {
     use super::*;
     use faultline_scenario::catalogue::Catalogue;
+    use faultline_specs::sources::Limit;
 
     const CATALOGUE: Catalogue = Catalogue(faultline_catalogue::CATALOGUE);
 
     #[test]
     fn every_limit_names_one_entry_and_existing_properties() {
-        for Limit { protocol, begins, properties } in LIMITS {
+        for Limit { protocol, begins, properties } in limits() {
             let known = CATALOGUE.protocol(protocol).unwrap_or_else(|| panic!("{protocol} is no protocol"));
             let entries = known.not_modelled().iter().filter(|entry| entry.en.starts_with(begins));
             assert_eq!(entries.count(), 1, "{protocol}: “{begins}”");

@@ -1,19 +1,10 @@
 //! The references that defaults, properties and verdicts cite, with their URLs.
 
-/// A book, paper, manual or source that texts name.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Reference {
-    /// Its names in citations, in either language. A section, setting or file may follow the name.
-    pub names: &'static [&'static str],
-    pub title: &'static str,
-    pub address: &'static str,
-}
-
-static REFERENCES: &[Reference] = include!(concat!(env!("OUT_DIR"), "/references.rs"));
+pub use faultline_specs::sources::Reference;
 
 /// Every reference, by its kind and its first name.
 pub fn all() -> impl Iterator<Item = &'static Reference> {
-    REFERENCES.iter()
+    faultline_catalogue::content::references().iter()
 }
 
 /// A span of text, and the reference that it cites, if any.

@@ -3,8 +3,8 @@
 //! The engine holds protocols by `&'static`, so each distinct source leaks its text and its declarations, a few kilobytes.
 //! Bytecode is much larger. It is kept for the latest instances only, and compiled again when needed.
 
-use crate::description::Description;
 use crate::description::render::Presentation;
+use crate::description::{self, Description};
 use crate::names::{self, Kinds};
 use crate::node::{Instance, ProgramNode};
 use crate::parameters::{self, FSYNC, LATENCY};
@@ -76,13 +76,13 @@ impl Compiled {
         let mut custom_faults = properties::custom_faults(&module);
         if let Some(description) = description {
             for parameter in parameters.iter_mut() {
-                description.describe_parameter(parameter);
+                description::describe_parameter(description, parameter);
             }
             for property in properties.iter_mut() {
-                description.describe_property(property);
+                description::describe_property(description, property);
             }
             for action in custom_faults.iter_mut() {
-                description.describe_action(action);
+                description::describe_action(description, action);
             }
             // Comparisons run all their protocols on the same network.
             parameters.push(LATENCY_MODEL.parameter());

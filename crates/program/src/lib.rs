@@ -51,7 +51,7 @@ pub use names::RECORD;
 pub use node::{Instance, ProgramNode};
 pub use parameters::BUILT_IN_KEYS;
 pub use payload::Item;
-pub use program::{ID, Program, changed_lines, compile, errors, upgraded};
+pub use program::{ID, Measures, Program, changed_lines, compile, errors, upgraded};
 pub use properties::NO_ERRORS;
 pub use titles::{LABEL, label_of_method, proper};
 pub use warnings::erased_evidence;

@@ -2,7 +2,7 @@
 
 use crate::compiled::Compiled;
 use crate::description::render::Presentation;
-use crate::description::{Description, find};
+use crate::description::{Description, find, node_view};
 use crate::node::{Instance, ProgramNode};
 use crate::parameters::{FSYNC, LATENCY};
 use crate::payload::Item;
@@ -14,7 +14,8 @@ use faultline_lang::{Body, Error, Snapshot, normalize};
 use faultline_protocol::annotation::AnnotationTable;
 use faultline_protocol::assumptions::DUPLICATES;
 use faultline_protocol::card::{Card, MessageLabel};
-use faultline_protocol::sandbox::Sandbox;
+use faultline_protocol::content::{Folder, Library};
+use faultline_protocol::scenario::Sandbox;
 use faultline_protocol::{
     Assumptions, Clocks, CustomFault, EventContext, Family, Parameter, Protocol, ScenarioSpec, Source, Term, Values,
 };
@@ -40,7 +41,18 @@ enum Origin {
     /// With the catalogue program whose labels it has kept.
     User(&'static Compiled, Option<&'static Description>),
     /// Compiled on first use.
-    Catalogue(fn() -> &'static Description),
+    Catalogue(Content),
+}
+
+pub type Measures = fn(&Finished) -> Vec<Measure>;
+
+/// What a catalogue program's folder has. These are functions, so that the page loads it with the program's chunk.
+struct Content {
+    description: fn() -> &'static Description,
+    scenarios: fn() -> &'static [ScenarioSpec],
+    sandboxes: fn() -> &'static [Sandbox],
+    annotations: fn() -> AnnotationTable,
+    measures: Measures,
 }
 
 static PROGRAMS: Mutex<Vec<&'static Program>> = Mutex::new(Vec::new());
@@ -96,12 +108,23 @@ fn nodes<'a>(context: &EventContext<'a>) -> Vec<&'a ProgramNode> {
 
 impl Program {
     /// A program of the catalogue.
-    pub const fn listed(id: &'static str, family: Family, description: fn() -> &'static Description) -> Program {
-        Program { id, family, origin: Origin::Catalogue(description) }
+    pub const fn listed<F: Folder, L: Library>(id: &'static str, family: Family, measures: Measures) -> Program {
+        let content = Content {
+            description: L::description::<F>,
+            scenarios: L::scenarios::<F>,
+            sandboxes: L::sandboxes::<F>,
+            annotations: L::annotations::<F>,
+            measures,
+        };
+        Program { id, family, origin: Origin::Catalogue(content) }
+    }
+
+    fn content(&self) -> Option<&Content> {
+        if let Origin::Catalogue(content) = &self.origin { Some(content) } else { None }
     }
 
     fn description(&self) -> Option<&'static Description> {
-        if let Origin::Catalogue(description) = self.origin { Some(description()) } else { None }
+        self.content().map(|content| (content.description)())
     }
 
     /// What draws the cards and labels the arrows, unless the program's own names do.
@@ -114,9 +137,9 @@ impl Program {
     /// If a catalogue program has an error. It is not input, and a test compiles each.
     fn compiled(&self) -> &'static Compiled {
         static LISTED: Mutex<Vec<(&str, &Compiled)>> = Mutex::new(Vec::new());
-        let description = match self.origin {
+        let description = match &self.origin {
             Origin::User(compiled, _) => return compiled,
-            Origin::Catalogue(description) => description(),
+            Origin::Catalogue(content) => (content.description)(),
         };
         let mut listed = LISTED.lock().unwrap_or_else(PoisonError::into_inner);
         if let Some((_, compiled)) = listed.iter().find(|(id, _)| *id == self.id) {
@@ -205,7 +228,7 @@ impl Protocol for Program {
     fn topology(&self, values: &Values) -> Topology {
         let instance = self.compiled().valid_instance(values);
         let latency = LATENCY.of(values);
-        let view = |node| self.description()?.node(&instance.system, node);
+        let view = |node| node_view(self.description()?, &instance.system, node);
         let node = |(me, name): (u8, &String)| NodeSpec {
             name: names::intern(name),
             title: view(me).map_or_else(|| titles::of_node(&instance.system, me), |view| view.title.clone()),
@@ -262,8 +285,8 @@ impl Protocol for Program {
     }
 
     fn measures(&self, run: &Finished) -> Vec<Measure> {
-        match self.description() {
-            Some(description) => (description.measures)(run),
+        match self.content() {
+            Some(content) => (content.measures)(run),
             None => traffic(run),
         }
     }
@@ -311,15 +334,15 @@ impl Protocol for Program {
     }
 
     fn scenarios(&self) -> &'static [ScenarioSpec] {
-        self.description().map_or(&[], |description| description.entries)
+        self.content().map_or(&[], |content| (content.scenarios)())
     }
 
     fn sandboxes(&self) -> &'static [Sandbox] {
-        self.description().map_or(&[], |description| description.sandboxes)
+        self.content().map_or(&[], |content| (content.sandboxes)())
     }
 
     fn annotations(&self) -> AnnotationTable {
-        self.description().map_or(&[], |description| description.annotations)
+        self.content().map_or(&[], |content| (content.annotations)())
     }
 
     #[cfg(not(target_family = "wasm"))]

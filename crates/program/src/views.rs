@@ -1,6 +1,6 @@
 //! The views that a program's source declares, as view models.
 
-use crate::description::{Table, find};
+use crate::description::find;
 use crate::node::ProgramNode;
 use crate::properties::on_line;
 use faultline_lang::{Observed, ViewKind};
@@ -8,6 +8,7 @@ use faultline_protocol::card::literal;
 use faultline_sim::show::{Backlog, Bucket, Figure, MachineState, TimeWindow, View};
 use faultline_sim::trace::NodeId;
 use faultline_sim::world::World;
+use faultline_specs::program::Table;
 use faultline_text::Text;
 
 /// More items or states than a picture has room for.

@@ -6,6 +6,8 @@ use faultline_text::Text;
 use serde::{Deserialize, Serialize};
 use std::fmt::Display;
 
+pub use faultline_specs::program::{BandKind, Icon};
+
 /// A value that reads the same in both languages: a number, a key, a command.
 pub fn literal(value: impl Display) -> Text {
     fn both(text: String) -> Text {
@@ -28,20 +30,6 @@ pub struct Card {
     pub expiry: Option<Expiry>,
     /// How many members of a quorum it stands for, if that tells which side of a partition is the minority.
     pub voters: u8,
-}
-
-/// What kind of node a card shows.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Icon {
-    Client,
-    #[default]
-    Server,
-    Cache,
-    Database,
-    /// A coordination service or a coordinator.
-    Coordinator,
-    Balancer,
-    Queue,
 }
 
 /// A labelled value on a card.
@@ -87,20 +75,6 @@ pub struct Band {
     pub short: Text,
     /// How many concurrent tasks it stands for. Each has a bar.
     pub tasks: u8,
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub enum BandKind {
-    /// A stored value or an outcome.
-    Value,
-    /// A lock, a lease or a reservation is held.
-    Held,
-    Leader,
-    Waiting,
-    /// The node acts on something that is no longer true.
-    FalseBelief,
-    /// Stale, lost or duplicated data.
-    Wrong,
 }
 
 /// The time-based end of a band, such as a TTL, for which the run has no event.

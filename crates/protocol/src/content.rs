@@ -1,49 +1,67 @@
-//! Support for the code generated from a protocol's `scenarios.toml`.
+//! How a protocol gets its [content](faultline_specs). The catalogue supplies it, so that editing a sentence recompiles no
+//! protocol.
 
-use crate::definition::{Definition, is_same};
-use crate::parameter::ParameterKind;
-use crate::setting::Settings;
+use crate::ScenarioSpec;
+use crate::annotation::AnnotationTable;
+use crate::definition::Definition;
+use crate::scenario::Sandbox;
+use faultline_specs::program::Description;
+use std::marker::PhantomData;
 
-/// Declares the module `scenarios`, with `ENTRIES`, `FIRST`, `SANDBOXES` and `ANNOTATIONS`, from the content files in the protocol's folder.
-#[macro_export]
-macro_rules! scenarios {
-    ($protocol:ident, $folder:literal) => {
-        mod scenarios {
-            use super::$protocol as Owner;
-            use $crate::content::{has_parameter, has_property};
-            use $crate::prelude::*;
-
-            include!(concat!(env!("OUT_DIR"), "/", $folder, ".rs"));
-        }
-    };
+/// A protocol's folder of content files. It is a type, so that a protocol's code refers to no other's content, and the page
+/// can load each alone.
+pub trait Folder {
+    const NAME: &'static str;
 }
 
-pub const fn has_property<D: Definition>(id: &str) -> bool {
-    let mut properties = D::PROPERTIES;
-    while let [property, rest @ ..] = properties {
-        if is_same(property.id.as_bytes(), id.as_bytes()) {
-            return true;
-        }
-        properties = rest;
-    }
-    false
+/// The content of all protocols.
+pub trait Library: 'static {
+    fn scenarios<F: Folder>() -> &'static [ScenarioSpec];
+    fn sandboxes<F: Folder>() -> &'static [Sandbox];
+    fn annotations<F: Folder>() -> AnnotationTable;
+    /// Only the folder of a program has one.
+    fn description<F: Folder>() -> &'static Description;
 }
 
-/// Whether the protocol has this parameter and, if that is a choice, this value. The ranges of numbers and times are
-/// checked by the family's tests.
-pub const fn has_parameter<D: Definition>(key: &str, value: &str) -> bool {
-    let mut parameters = D::Settings::PARAMETERS;
-    while let [parameter, rest @ ..] = parameters {
-        if is_same(parameter.key.as_bytes(), key.as_bytes()) {
-            let ParameterKind::Choice(mut choices) = parameter.kind else { return true };
-            while let [choice, rest @ ..] = choices {
-                if is_same(choice.key.as_bytes(), value.as_bytes()) {
-                    return true;
-                }
-                choices = rest;
-            }
-        }
-        parameters = rest;
+/// A definition with its content from a library.
+pub struct Stocked<D, L>(PhantomData<fn() -> (D, L)>);
+
+impl<D, L> Stocked<D, L> {
+    pub const PROTOCOL: Self = Stocked(PhantomData);
+}
+
+/// A definition and its content, which together are a [`Protocol`](crate::Protocol).
+pub trait WithContent: Sync {
+    type Definition: Definition;
+
+    fn scenario_specs() -> &'static [ScenarioSpec];
+    fn sandbox_specs() -> &'static [Sandbox] {
+        &[]
     }
-    false
+    fn annotation_table() -> AnnotationTable {
+        &[]
+    }
+}
+
+impl<D: Definition + Folder, L: Library> WithContent for Stocked<D, L> {
+    type Definition = D;
+
+    fn scenario_specs() -> &'static [ScenarioSpec] {
+        L::scenarios::<D>()
+    }
+    fn sandbox_specs() -> &'static [Sandbox] {
+        L::sandboxes::<D>()
+    }
+    fn annotation_table() -> AnnotationTable {
+        L::annotations::<D>()
+    }
+}
+
+/// Tests run a definition without a library.
+impl<D: Definition> WithContent for D {
+    type Definition = D;
+
+    fn scenario_specs() -> &'static [ScenarioSpec] {
+        D::SCENARIOS
+    }
 }

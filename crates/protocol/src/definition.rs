@@ -8,7 +8,8 @@ use super::protocol::{BeginsCharting, ShownBy};
 use super::setting::Settings;
 use super::{Assumptions, CustomFault, EventContext, Family, Parameter, Protocol, ScenarioSpec, Term, Values};
 use crate::annotation::AnnotationTable;
-use crate::sandbox::Sandbox;
+use crate::content::WithContent;
+use crate::scenario::Sandbox;
 use faultline_check::measure::{Finished, Measure, traffic};
 use faultline_check::{Property, PropertyKind, View};
 use faultline_sim::fault::Fault;
@@ -36,7 +37,6 @@ pub trait Definition: Sync {
     const CUSTOM_FAULTS: &'static [CustomFault] = &[];
     const REQUESTS: &'static [&'static str] = &[];
     const OPERATIONS: &'static [CustomFault] = &[];
-    const SANDBOXES: &'static [Sandbox] = &[];
     const PROPERTIES: &'static [Property];
     const SERVICE_PROPERTIES: &'static [&'static str] = &[];
     const EXPIRY_FREE_PROPERTIES: &'static [&'static str] = &[];
@@ -44,12 +44,8 @@ pub trait Definition: Sync {
     const TIMEOUT_TIMERS: &'static [&'static str] = crate::protocol::TIMEOUT_TIMERS;
     const NATURAL_LIMITS: &'static [&'static str] = &[];
     const SANDBOX_RANGES: &'static [SandboxRange] = &[];
-    /// The scenarios.
-    const SCENARIOS: &'static [ScenarioSpec];
-    const ANNOTATIONS: AnnotationTable = &[];
-
-    /// The first scenario; see [`Protocol::first_entry`].
-    const FIRST_SCENARIO: Option<&'static ScenarioSpec> = None;
+    /// Only for a test's protocol. One in the catalogue has its scenarios in `scenarios.toml`.
+    const SCENARIOS: &'static [ScenarioSpec] = &[];
 
     fn topology(settings: &Self::Settings) -> Topology;
     fn conflict(_settings: &Self::Settings) -> Option<Text> {
@@ -124,7 +120,7 @@ pub trait Definition: Sync {
     }
 }
 
-impl<D: Definition> Protocol for D {
+impl<D: Definition, P: WithContent<Definition = D>> Protocol for P {
     fn id(&self) -> &'static str {
         D::ID
     }
@@ -168,7 +164,7 @@ impl<D: Definition> Protocol for D {
         D::OPERATIONS
     }
     fn sandboxes(&self) -> &'static [Sandbox] {
-        D::SANDBOXES
+        P::sandbox_specs()
     }
     fn topology(&self, values: &Values) -> Topology {
         D::topology(&D::Settings::of(values))
@@ -211,16 +207,18 @@ impl<D: Definition> Protocol for D {
         D::label(message, context, &D::Settings::of(values))
     }
     fn scenarios(&self) -> &'static [ScenarioSpec] {
-        D::SCENARIOS
+        P::scenario_specs()
     }
     fn timeout_timers(&self) -> &'static [&'static str] {
         D::TIMEOUT_TIMERS
     }
     fn annotations(&self) -> AnnotationTable {
-        D::ANNOTATIONS
+        P::annotation_table()
     }
-    fn first_scenario(&self) -> Option<&'static ScenarioSpec> {
-        D::FIRST_SCENARIO.or_else(|| self.scenarios().first())
+    #[cfg(not(target_family = "wasm"))]
+    fn folder(&self) -> String {
+        let path = std::any::type_name::<D>().trim_start_matches("faultline_");
+        path.split("::").take(2).collect::<Vec<_>>().join("/")
     }
     fn service_properties(&self) -> &'static [&'static str] {
         D::SERVICE_PROPERTIES
@@ -342,7 +340,7 @@ const fn find(groups: &[&[Term]], wanted: &str) -> Term {
     }
 }
 
-pub(crate) const fn is_same(one: &[u8], other: &[u8]) -> bool {
+pub const fn is_same(one: &[u8], other: &[u8]) -> bool {
     let mut at = 0;
     while at < one.len() && at < other.len() && one[at] == other[at] {
         at += 1;

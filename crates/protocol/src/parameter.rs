@@ -8,6 +8,8 @@ use faultline_text::say;
 use std::fmt;
 use std::ops::RangeInclusive;
 
+pub use faultline_specs::program::Choice;
+
 /// The schema of one parameter.
 pub struct Parameter {
     /// Kebab case; used in links.
@@ -34,14 +36,6 @@ pub enum ParameterKind {
     },
     /// One of several choices; the first is the default. Deliberate mistakes are choices too.
     Choice(&'static [Choice]),
-}
-
-/// One option of a choice parameter.
-pub struct Choice {
-    pub key: &'static str,
-    pub name: Text,
-    /// For a deliberate mistake, the ID of the property that it violates.
-    pub breaks: Option<&'static str>,
 }
 
 /// An enum whose variants are a parameter's choices. It is usually derived.

@@ -1,15 +1,10 @@
 //! Common imports for protocol code.
 
-pub use super::annotation::{Annotation, AnnotationTable, Show};
 pub use super::assumptions::{Assumptions, Clocks};
 pub use super::card::{Band, BandKind, Card, Expiry, FieldValue, Icon, LogCell, MessageLabel, literal};
 pub use super::definition::{Definition, chosen_terms};
-pub use super::entry::{
-    Expectation, Expectations, Expected, PropertyGroup, ScenarioSpec, SuggestedChange, Suggestion, suggest,
-};
 pub use super::parameter::{Choice, Choices, Parameter};
 pub use super::protocol::{Argument, ArgumentKind, CustomFault, EventContext, Family, Protocol, Term, term};
-pub use super::sandbox::Sandbox;
 pub use super::setting::Settings as _;
 pub use super::setting::{DURATION_MAX, Setting, choice, either, mistakes, number, off, on, time, unless, word, wrong};
 pub use crate::{settings, terms};

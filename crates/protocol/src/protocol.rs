@@ -4,13 +4,12 @@ mod event_context;
 
 use super::assumptions::Assumptions;
 use super::card::{Card, MessageLabel};
-use super::entry::ScenarioSpec;
 use super::parameter::{Parameter, SandboxRange, Values};
 use super::placement::Hashing;
 use super::source::Source;
 use crate::annotation::AnnotationTable;
 use crate::disk;
-use crate::sandbox::Sandbox;
+use crate::scenario::{Sandbox, ScenarioSpec};
 use faultline_check::chart::Charting;
 use faultline_check::measure::{Finished, Measure, traffic};
 use faultline_check::{Property, View};
@@ -347,15 +346,10 @@ pub trait Protocol: Sync {
     fn annotations(&self) -> AnnotationTable {
         &[]
     }
-    /// Its first scenario.
-    fn first_scenario(&self) -> Option<&'static ScenarioSpec> {
-        self.scenarios().first()
-    }
     /// Where its sources are, as `family/folder`. Its WebAssembly chunk is named after this.
     #[cfg(not(target_family = "wasm"))]
     fn folder(&self) -> String {
-        let path = std::any::type_name::<Self>().trim_start_matches("faultline_");
-        path.split("::").take(2).collect::<Vec<_>>().join("/")
+        String::new()
     }
 }
 

@@ -1,22 +1,11 @@
 //! The source of a protocol that is written in the playground's language.
 
-use crate::{Protocol, Values};
+use crate::{Incident, Protocol, Values};
 use faultline_sim::time::Span;
 use faultline_sim::topology::Topology;
 use faultline_sim::trace::{Message, NodeId};
 use faultline_text::Text;
 use serde::{Deserialize, Serialize};
-
-/// A public post-mortem that a program reproduces.
-pub struct Incident {
-    /// What happened, in three sentences.
-    pub story: Text,
-    /// The post-mortem's title.
-    pub source: &'static str,
-    pub url: &'static str,
-    /// The key of the switch that applies the fix.
-    pub fix: &'static str,
-}
 
 /// A sign that a user's program does not check what its author intended.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -5,10 +5,10 @@ use super::notation::Notation;
 use super::{About, Scenario};
 use faultline_check::Verdict;
 use faultline_link::parsing::nearest;
-use faultline_protocol::sandbox::{ID_SUFFIX, Sandbox};
+use faultline_protocol::scenario::{SANDBOX_SUFFIX, Sandbox};
 use faultline_protocol::{Expected, Family, Protocol, ScenarioSpec};
 use faultline_sim::sorted::sort_by_key;
-use std::iter;
+use faultline_sim::time::Span;
 
 /// The IDs of the default scenario, which is a failure, and of its fix.
 pub(crate) const FRONT_SCENARIOS: [&str; 2] = ["redis-lock-pause", "redis-lock-pause-fenced"];
@@ -51,7 +51,7 @@ impl Catalogue {
     /// The scenario or sandbox with this ID. Protocols whose ID is a prefix of it are searched first, so that the page need not
     /// load every protocol's chunk to open one scenario.
     pub fn find(self, id: &str) -> Option<Listed> {
-        if id.ends_with(ID_SUFFIX) {
+        if id.ends_with(SANDBOX_SUFFIX) {
             let named = self.protocols().filter(|protocol| id.starts_with(protocol.id()));
             return named.flat_map(sandboxes_of).find(|listed| listed.scenario_spec.id == id);
         }
@@ -94,13 +94,8 @@ impl Catalogue {
     }
 }
 
-/// A protocol's scenarios. All but the first are loaded lazily.
 pub fn scenarios_of(protocol: &'static dyn Protocol) -> impl Iterator<Item = Listed> {
-    let others = iter::once_with(|| protocol.scenarios()).flat_map(|entries| entries.iter().skip(1));
-    iter::once_with(|| protocol.first_scenario())
-        .flatten()
-        .chain(others)
-        .map(move |scenario_spec| Listed { protocol, scenario_spec })
+    protocol.scenarios().iter().map(move |scenario_spec| Listed { protocol, scenario_spec })
 }
 
 fn sandboxes_of(protocol: &'static dyn Protocol) -> impl Iterator<Item = Listed> {
@@ -138,11 +133,11 @@ impl Listed {
         let Listed { protocol, scenario_spec } = self;
         let mut scenario = Scenario {
             seed: scenario_spec.seed,
-            until: scenario_spec.until,
+            until: Span::micros(scenario_spec.until_micros),
             origin: Some(self),
             ..Scenario::of(protocol)
         };
-        if scenario_spec.id.ends_with(ID_SUFFIX) {
+        if scenario_spec.id.ends_with(SANDBOX_SUFFIX) {
             scenario.values = scenario.values.in_sandbox();
         }
         for (key, value) in scenario_spec.parameters {

@@ -6,7 +6,7 @@ use crate::files::{CHAPTERS_FOLDER, SCENARIOS};
 use crate::live;
 use faultline_header::{Entry, Header, TOOLS, WAYS};
 use faultline_index::front as texts;
-use faultline_index::subjects::{SUBJECTS, Subject, numbered};
+use faultline_index::subjects::{Subject, groups, numbered};
 use faultline_state::address::of_scenario;
 use faultline_state::words;
 use faultline_text::Text;
@@ -69,7 +69,7 @@ fn contents(edition: Edition) -> Markup {
             header {
                 h2 { (edition.words(&texts::TOPICS)) }
                 div.jump {
-                    @for (index, group) in SUBJECTS.iter().enumerate() {
+                    @for (index, group) in groups().iter().enumerate() {
                         a href={ "#" (family(index)) } data-jump=(family(index)) { (edition.words(&group.title)) }
                     }
                 }
@@ -79,7 +79,7 @@ fn contents(edition: Edition) -> Markup {
                 }
             }
             div {
-                @for (index, group) in SUBJECTS.iter().enumerate() {
+                @for (index, group) in groups().iter().enumerate() {
                     section.family id=(family(index)) {
                         h3 { (edition.words(&group.title)) small { (edition.words(&texts::topic_count(group.subjects.len()))) } }
                         button.open-family data-for={ "open-family-" (index) } aria-label=(edition.words(&group.title)) aria-expanded="false" {}
@@ -103,7 +103,7 @@ fn card(number: usize, subject: &Subject, edition: Edition) -> Markup {
                 span.name { (edition.words(&subject.name)) }
                 span.asks { (edition.words(&subject.question)) }
             }
-            @if let Some(id) = subject.sandbox() {
+            @if let Some(id) = subject.sandbox {
                 a.to-sandbox href=(of_scenario(id)) aria-label=(edition.words(&texts::sandbox_of(subject))) { (edition.words(&texts::SANDBOX)) }
             }
             button.unfold data-for={ "unfold-" (number) } aria-label=(edition.words(&texts::runs_of(subject))) {}

@@ -2,6 +2,7 @@
 
 mod player;
 pub mod registry;
+mod source_files;
 
 pub use faultline_check::PropertySpec;
 use faultline_check::Verdict;
@@ -14,6 +15,7 @@ use faultline_scenario::link::Link;
 pub use faultline_scenario::run::Run;
 use faultline_text::Text;
 pub use player::Player;
+pub use source_files::{SourceFiles, stocked};
 use std::collections::BTreeMap;
 use std::io::{self, Write};
 use std::sync::{Mutex, OnceLock};

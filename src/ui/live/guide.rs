@@ -8,7 +8,7 @@ use crate::ui::{embedding, environment};
 use faultline_figure::live::{Grade, Outcome, Stop};
 use faultline_figure::load::traffic;
 use faultline_index::front::CALL_TO_ACTION;
-use faultline_index::interview::{PARTS, folder_of};
+use faultline_index::interview::{folder_of, parts};
 use faultline_index::subjects::after_sandbox;
 use faultline_state::live::{Command, words};
 use faultline_state::verdict::PropertyStatus;
@@ -131,11 +131,11 @@ fn first_stop(app: &AppContext) -> Option<(String, Text)> {
         return None;
     }
 
-    let first = || environment::page_of(&folder_of(PARTS.first()?.stops.first()?), app.language());
+    let first = || environment::page_of(&folder_of(parts().first()?.stops.first()?), app.language());
     Some((Visited::stored().next_stop(app.language()).or_else(first)?, words::next_try(&CALL_TO_ACTION)))
 }
 
 fn next_topic(app: &AppContext) -> Option<(String, Text)> {
     let subject = after_sandbox(app.state.player.run.scenario.sandbox()?.spec.id)?;
-    Some((address::of_scenario(subject.sandbox()?), words::next_topic(&subject.name)))
+    Some((address::of_scenario(subject.sandbox?), words::next_topic(&subject.name)))
 }

@@ -58,7 +58,7 @@ fn sandbox_link(app: &AppContext) -> Option<Html> {
         return None;
     }
 
-    let of_subject = player.scenario_spec.and_then(|spec| subject_of(spec.0.id)?.1.sandbox());
+    let of_subject = player.scenario_spec.and_then(|spec| subject_of(spec.0.id)?.1.sandbox);
     let id = of_subject.or_else(|| Some(player.run.scenario.protocol.sandboxes().first()?.spec.id))?;
     Some(html! { <a class="button" href={address::of_scenario(id)}>{ app.text(&words::OPEN_SANDBOX) }</a> })
 }

@@ -6,21 +6,21 @@ use super::visited::{CHAPTER, Visited};
 use crate::ui::environment;
 use faultline_header::INCIDENTS_ID;
 use faultline_index::front::{SANDBOX, runs_of, sandbox_of, topic_count};
-use faultline_index::subjects::{SUBJECTS, Subject, numbered};
+use faultline_index::subjects::{Subject, groups, numbered};
 use faultline_state::address;
 use faultline_state::{Action, Unfolded, words};
 use faultline_text::{Language, Text};
 use yew::prelude::*;
 
 fn family_id(index: usize) -> String {
-    if index + 1 == SUBJECTS.len() { INCIDENTS_ID.to_owned() } else { format!("family-{index}") }
+    if index + 1 == groups().len() { INCIDENTS_ID.to_owned() } else { format!("family-{index}") }
 }
 
 /// Links to the families. The URL's fragment holds the app's state, so `static/boot.js` does the scrolling.
 pub fn jump_links(language: Language) -> Html {
     html! {
         <div class="jump">
-            { for SUBJECTS.iter().enumerate().map(|(index, group)| html! {
+            { for groups().iter().enumerate().map(|(index, group)| html! {
                 <a href={format!("#{}", address::FRONT)} data-jump={family_id(index)}>{ group.title.in_language(language) }</a>
             }) }
         </div>
@@ -40,7 +40,7 @@ pub fn families(
     let here = visited.current_subject().map(|(number, _)| number);
     let mut all = numbered();
     html! {
-        { for SUBJECTS.iter().enumerate().map(|(index, group)| html! {
+        { for groups().iter().enumerate().map(|(index, group)| html! {
             <section class="family" id={family_id(index)} tabindex="-1">
                 <h3>{ translate(&group.title) }<small>{ translate(&topic_count(group.subjects.len())) }</small></h3>
                 { group_button(format!("open-family-{index}"), translate(&group.title), opened >> index & 1 == 1, toggle.reform(move |_| index)) }
@@ -102,7 +102,7 @@ fn card(
     html! {
         <li class={classes!(is_here.then_some("here"), (is_read && !is_here).then_some("read"))}>
             <a class="subject" href={beginning(subject, contents.language)} aria-current={current}>{ content }</a>
-            if let Some(id) = subject.sandbox() {
+            if let Some(id) = subject.sandbox {
                 <a class="to-sandbox" href={address::of_scenario(id)} aria-label={translate(&sandbox_of(subject))}>{ translate(&SANDBOX) }</a>
             }
             <button class="unfold" id={format!("unfold-{number}")} aria-expanded={is_open.to_string()}

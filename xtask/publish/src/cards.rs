@@ -47,7 +47,7 @@ impl<'a> Cards<'a> {
     }
 
     pub fn write(&self, listed: Listed, run: &ShownRun) -> Outcome {
-        let is_first = listed.protocol.first_scenario().is_some_and(|first| first.id == listed.scenario_spec.id);
+        let is_first = listed.protocol.scenarios().first().is_some_and(|first| first.id == listed.scenario_spec.id);
         for (language, under) in [(Language::English, ""), (Language::SimplifiedChinese, "zh/")] {
             let Some(font) = self.fonts.of(language) else { continue };
             let svg = card::write(listed, run, language);

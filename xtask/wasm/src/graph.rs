@@ -8,7 +8,7 @@ use walrus::{ConstExpr, ElementItems, ElementKind, ExportItem, FunctionId, Modul
 
 /// Functions with fewer instructions are not worth a boundary: the stub would be as long.
 const BOUNDARY_INSTRUCTIONS_MIN: u64 = 12;
-/// A small function may still be a boundary if it reaches this much data: a protocol's `entries` returns one address,
+/// A small function may still be a boundary if it reaches this much data: a protocol's `scenarios` passes on one address,
 /// with all its texts behind it.
 const BOUNDARY_DATA_BYTES_MIN: usize = 256;
 

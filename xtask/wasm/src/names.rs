@@ -74,18 +74,22 @@ const YEW_WRAPPERS: [(&str, &str); 3] = [
     ("<yew::virtual_dom::vcomp::VChild<", "::into"),
 ];
 
+/// Wraps a protocol's type, to give it its content.
+const STOCKED: &str = "<faultline_protocol::content::Stocked";
+
 /// A function's path, from its stable name. A method's path is its type's path and its own name.
 fn own_path(name: &str) -> String {
     let unwrapped =
         |(wrapper, function): &(&str, &str)| name.strip_prefix(wrapper).filter(|_| name.ends_with(function));
     let name = YEW_WRAPPERS.iter().find_map(unwrapped).unwrap_or(name);
+    let name = name.strip_prefix(STOCKED).unwrap_or(name);
     let mut own_path = name.trim_start_matches(['<', '&', '[', '(']);
     own_path = ["mut ", "dyn "].iter().find_map(|word| own_path.strip_prefix(word)).unwrap_or(own_path);
     let is_word = |character: char| character.is_ascii_alphanumeric() || "_:".contains(character);
     let (path, after) = own_path.split_at(own_path.find(|character| !is_word(character)).unwrap_or(own_path.len()));
     // Generic arguments and the implemented trait are irrelevant.
     match after.rsplit_once(">::") {
-        Some((_, function)) if after.starts_with([' ', '<', '>']) => format!("{path}::{function}"),
+        Some((_, function)) if after.starts_with([' ', '<', '>', ',']) => format!("{path}::{function}"),
         _ => own_path.to_owned(),
     }
 }
@@ -103,14 +107,14 @@ pub fn is_debug(name: &str) -> bool {
 
 /// Whether a function is a method of `Protocol` that only a scenario's page calls.
 pub fn is_detail(name: &str) -> bool {
-    const METHODS: [&str; 8] =
-        ["annotations", "entries", "measures", "timeline", "charting", "summary", "modelled", "not_modelled"];
+    const METHODS: [&str; 7] =
+        ["annotations", "measures", "timeline", "charting", "summary", "modelled", "not_modelled"];
     name.split_once(PROTOCOL).is_some_and(|(_, method)| METHODS.contains(&method))
 }
 
 /// Whether a function is a method of `Protocol` that no sandbox calls.
 pub fn is_of_scenarios(name: &str) -> bool {
-    const METHODS: [&str; 4] = ["scenarios", "first_scenario", "assumptions", "published"];
+    const METHODS: [&str; 3] = ["scenarios", "assumptions", "published"];
     let Some((_, method)) = name.split_once(PROTOCOL) else { return false };
     // A sandbox about load has a chart.
     METHODS.contains(&method) || is_detail(name) && method != "charting"
@@ -197,6 +201,11 @@ mod tests {
             folder(&format!("{three} as core::clone::Clone>::clone")).as_deref(),
             Some("transactions/three_phase_commit")
         );
+        let stocked =
+            format!("<faultline_protocol::content::Stocked{three}, faultline_catalogue::content::Packed> as P>::id");
+        assert_eq!(folder(&stocked).as_deref(), Some("transactions/three_phase_commit"));
+        let content = "<faultline_catalogue::content::Packed as Library>::scenarios::<faultline_systems::zab::Files>";
+        assert_eq!(folder(content).as_deref(), Some("systems/zab"));
         assert_eq!(folder("core::ptr::drop_in_place::<faultline_components::locks::Locks>"), None);
         assert_eq!(folder("<faultline_locks::components::locking::Hold>::token"), None);
         let participant = "faultline_transactions::two_phase_commit::participant::Participant";

@@ -7,6 +7,7 @@ use faultline_scenario::Scenario;
 use faultline_scenario::notation::Notation;
 use faultline_sim::fault::{Fault, InjectionPoint};
 use faultline_sim::time::Instant;
+use faultline_sim::time::Span;
 
 /// Only links have it. In TOML, the inputs are those of `run`.
 pub(crate) const KEY: &str = "inputs";
@@ -16,7 +17,11 @@ pub fn blank(scenario: &Scenario) -> Scenario {
     let Some(sandbox) = scenario.sandbox() else {
         return Scenario { faults: Vec::new(), schedule: None, ..scenario.clone() };
     };
-    Scenario { faults: read(scenario, sandbox.spec.faults), until: sandbox.spec.until, ..scenario.clone() }
+    Scenario {
+        faults: read(scenario, sandbox.spec.faults),
+        until: Span::micros(sandbox.spec.until_micros),
+        ..scenario.clone()
+    }
 }
 
 impl Composition {

@@ -22,7 +22,7 @@ pub use record::Recording;
 
 use crate::ShownRun;
 use faultline_protocol::Value;
-use faultline_protocol::sandbox::Sandbox;
+use faultline_protocol::scenario::Sandbox;
 use faultline_scenario::Scenario;
 use faultline_scenario::window::outlasting;
 use faultline_sim::show::ConditionKind;

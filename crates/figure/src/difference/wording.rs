@@ -8,7 +8,7 @@ use crate::neighbours::fix_description;
 use crate::suggested;
 use faultline_check::{PropertyKind, Verdict};
 use faultline_protocol::Value;
-use faultline_protocol::entry::SuggestedChange;
+use faultline_protocol::scenario::SuggestedChange;
 use faultline_scenario::notation::Notation;
 use faultline_scenario::run::PropertyVerdict;
 use faultline_scenario::untriggered::untriggered;

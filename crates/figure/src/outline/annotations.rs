@@ -61,7 +61,8 @@ pub struct Annotations {
 
 /// The figure of the catalogue scenario that a run is.
 pub(super) fn written_for(run: &ShownRun) -> Option<&'static Figure> {
-    let listed = run.scenario.listed().filter(|listed| listed.scenario_spec.until == run.scenario.until)?;
+    let listed =
+        run.scenario.listed().filter(|listed| listed.scenario_spec.until_micros == run.scenario.until.as_micros())?;
     let (_, figure) = listed.protocol.annotations().iter().find(|(id, _)| *id == listed.scenario_spec.id)?;
     (!run.ending.is_limit()).then_some(figure)
 }

@@ -2,7 +2,7 @@
 
 use super::passages::{Field, Passage};
 use super::tokens::keys;
-use crate::subjects::{Group, SUBJECTS, Subject, subject_of};
+use crate::subjects::{Group, Subject, groups, subject_of};
 use faultline_scenario::catalogue::Listed;
 use faultline_text::Text;
 
@@ -51,7 +51,7 @@ impl Document {
 
 impl Documents {
     pub fn new() -> Documents {
-        let all = SUBJECTS.iter().flat_map(|group| group.subjects.iter().map(|subject| Document::new(group, subject)));
+        let all = groups().iter().flat_map(|group| group.subjects.iter().map(|subject| Document::new(group, subject)));
         Documents { all: all.collect(), of_scenario: Vec::new(), of_passage: Vec::new() }
     }
 

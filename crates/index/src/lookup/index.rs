@@ -49,7 +49,7 @@ impl Phrase {
 impl Index {
     /// An index without passages.
     pub fn new(scenarios: Vec<Listed>) -> Index {
-        let related = topics().flat_map(|topic| topic.related.iter().map(move |word| (Phrase::of(word), topic)));
+        let related = topics().iter().flat_map(|topic| topic.related.iter().map(move |word| (Phrase::of(word), topic)));
         let phrases = |list: &'static str| list.split_whitespace().map(Phrase::of).collect::<Vec<_>>();
         let mut index = Index {
             scenarios,

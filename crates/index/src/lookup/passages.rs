@@ -1,52 +1,18 @@
 //! The indexed passages: every searchable text, with the scenarios that it leads to.
 
 use crate::subjects::{Subject, numbered};
-use crate::topics::{Topic, topics};
-use faultline_protocol::sandbox::ID_SUFFIX;
+use faultline_catalogue::content::{paragraphs, topics};
+use faultline_protocol::scenario::SANDBOX_SUFFIX;
 use faultline_protocol::{Parameter, ParameterKind, Protocol};
 use faultline_scenario::catalogue::{Catalogue, Listed};
+use faultline_specs::search::Topic;
 use faultline_text::{Text, say};
 use std::rc::Rc;
 
+pub use faultline_specs::search::{Kind, Paragraph};
+
 /// The weight of a text that applies to a scenario only because it applies to the whole protocol.
 pub(crate) const INHERITED: u32 = 1;
-
-/// A paragraph of a chapter.
-pub struct Paragraph {
-    chapter: &'static str,
-    /// The ID of the scenario that shows it, or of its protocol. A stop has none.
-    scenario: &'static str,
-    pub kind: Kind,
-    /// The length of the question with which it may begin, in each language.
-    first_bytes: [usize; 2],
-    en: &'static str,
-    zh: &'static str,
-}
-
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Kind {
-    /// The thirty-second answer.
-    Answer,
-    Prose,
-    /// With its number in its chapter, from 1.
-    FollowUp(usize),
-    /// A question of the interview path. `alternatives` are the names of the rows of its tables, in both languages.
-    Stop {
-        id: &'static str,
-        alternatives: &'static [[&'static str; 2]],
-    },
-}
-
-impl Paragraph {
-    /// Its question and the answer, if it is such a pair.
-    pub fn parts(&self) -> Option<[Text; 2]> {
-        let [en, zh] = [self.en.split_at(self.first_bytes[0]), self.zh.split_at(self.first_bytes[1])];
-        let parts = [Text::new(en.0, zh.0), Text::new(en.1.trim_start(), zh.1)];
-        matches!(self.kind, Kind::FollowUp(_) | Kind::Stop { .. }).then_some(parts)
-    }
-}
-
-static PARAGRAPHS: &[Paragraph] = include!(concat!(env!("OUT_DIR"), "/paragraphs.rs"));
 
 /// The kind of text in which a scenario matched.
 #[derive(Clone, Copy)]
@@ -135,7 +101,7 @@ pub fn passages(catalogue: Catalogue, scenarios: Rc<[Listed]>) -> impl Iterator<
     let sources = (0..scenarios.len())
         .map(Source::Scenario)
         .chain(catalogue.protocols().map(Source::Protocol))
-        .chain(topics().map(Source::Topic))
+        .chain(topics().iter().map(Source::Topic))
         .chain(numbered().map(|(_, subject)| Source::Chapter(subject)));
     sources.flat_map(move |source| {
         let mut passages = Passages { scenarios: &scenarios, all: Vec::new() };
@@ -151,7 +117,7 @@ pub fn passages(catalogue: Catalogue, scenarios: Rc<[Listed]>) -> impl Iterator<
 
 /// A sandbox is indexed only by its ID and its protocol's name.
 pub fn is_sandbox(listed: &Listed) -> bool {
-    listed.scenario_spec.id.ends_with(ID_SUFFIX)
+    listed.scenario_spec.id.ends_with(SANDBOX_SUFFIX)
 }
 
 /// The thirty-second answer of a subject's chapter, if it has one.
@@ -163,7 +129,7 @@ pub(crate) fn answer_of(subject: &Subject) -> Option<Text> {
 
 fn paragraphs_of(subject: &Subject) -> impl Iterator<Item = &'static Paragraph> + use<> {
     let id = subject.chapter();
-    PARAGRAPHS.iter().filter(move |paragraph| id.as_deref() == Some(paragraph.chapter))
+    paragraphs().iter().filter(move |paragraph| id.as_deref() == Some(paragraph.chapter))
 }
 
 enum Source {

@@ -14,7 +14,7 @@ use super::passages::{Field, INHERITED, is_sandbox};
 use super::query::{Query, Terms, sum_over};
 use super::tokens::{joined, keys};
 use super::{Coverage, Hit, Results, questions, stops};
-use faultline_protocol::sandbox::ID_SUFFIX;
+use faultline_protocol::scenario::SANDBOX_SUFFIX;
 use faultline_sim::sorted::sort_by_key;
 
 /// Partial matches fill the results up to this length.
@@ -244,7 +244,7 @@ impl<'a> Ranker<'a> {
         let linked = links.iter().enumerate().filter(|(_, links)| !links.is_empty());
         let mut candidates: Vec<Candidate> = linked.map(|(index, links)| self.candidate(index, links)).collect();
         // A sandbox answers no question, so it is listed only on request.
-        let suffix = self.index.tokens(&keys(ID_SUFFIX));
+        let suffix = self.index.tokens(&keys(SANDBOX_SUFFIX));
         let mut forms = self.query.terms.iter().flat_map(|term| term.forms.iter().chain(&term.synonyms));
         let wants_sandbox = forms.any(|form| form.ends_with(&suffix));
         let is_wanted = |it: &Candidate| wants_sandbox || !is_sandbox(&self.index.scenarios[it.scenario]);

@@ -1,7 +1,7 @@
 //! The cards, statuses and arrow labels that a description declares.
 
 use super::render::{Presentation, Renamed, Renderer};
-use super::{FieldView, Query, find};
+use super::{FieldView, Query, find, node_view};
 use crate::database;
 use crate::node::ProgramNode;
 use crate::payload::Item;
@@ -19,7 +19,7 @@ impl Presentation {
     }
 
     fn card(&self, renderer: &mut Renderer, node: &ProgramNode) -> Card {
-        let view = self.description.node(node.system(), node.me).filter(|_| node.process.error().is_none());
+        let view = node_view(self.description, node.system(), node.me).filter(|_| node.process.error().is_none());
         let Some(view) = view else { return crate::picture::card(node) };
         renderer.inspector.bind_nodes(&[Some(node.me)]);
         let field = |card: Card, (label, when, field): &(Text, Option<Query>, FieldView)| match field {
@@ -52,7 +52,7 @@ impl Presentation {
         let snapshot = |other| if other == node.me { node.latest() } else { Snapshot::Initial };
         let mut renderer = self.renderer(system, &snapshot);
         renderer.inspector.bind_nodes(&[Some(node.me)]);
-        let declared = self.description.node(system, node.me).and_then(|view| renderer.first(view.status));
+        let declared = node_view(self.description, system, node.me).and_then(|view| renderer.first(view.status));
         NodeStatus { word: declared.map_or(Text::new("Up", "运行中"), |(word, ..)| word), kind: StatusKind::Idle }
     }
 

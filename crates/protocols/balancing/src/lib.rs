@@ -7,7 +7,7 @@
 //! Start reading at [`load_balancer`], and then at its roles: `balancer.rs`, `provider.rs` and `client.rs`.
 //!
 //! The protocol's `mod.rs` describes the problem and implements `Definition`, and `CONTRIBUTING.md` lists the other
-//! files. [`PROTOCOLS`] lists it for the catalogue.
+//! files. [`protocols`] lists it for the catalogue.
 
 pub mod comparison;
 pub mod load_balancer;

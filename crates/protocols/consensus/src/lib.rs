@@ -11,7 +11,7 @@
 //! `raft/server/`.
 //!
 //! Each protocol is a folder, whose `mod.rs` describes the problem and implements `Definition`. `CONTRIBUTING.md` lists
-//! the other files. [`PROTOCOLS`] lists the protocols for the catalogue.
+//! the other files. [`protocols`] lists the protocols for the catalogue.
 
 mod assumptions;
 pub mod comparison;

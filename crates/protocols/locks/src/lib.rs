@@ -14,7 +14,7 @@
 //! searches skip it.
 //!
 //! Each protocol is a folder, whose `mod.rs` describes the problem and implements `Definition`. `CONTRIBUTING.md` lists
-//! the other files. [`PROTOCOLS`] lists the protocols for the catalogue.
+//! the other files. [`protocols`] lists the protocols for the catalogue.
 
 pub mod comparison;
 pub mod components;

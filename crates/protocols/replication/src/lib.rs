@@ -13,7 +13,7 @@
 //! [`partitioned_register`].
 //!
 //! Each protocol is a folder, whose `mod.rs` describes the problem and implements `Definition`. `CONTRIBUTING.md` lists
-//! the other files. [`PROTOCOLS`] lists the protocols for the catalogue.
+//! the other files. [`protocols`] lists the protocols for the catalogue.
 
 pub mod comparison;
 pub mod components;

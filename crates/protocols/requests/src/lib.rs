@@ -9,7 +9,7 @@
 //! reading at [`idempotent_request`], and then at its `strategy.rs`, which gives each strategy as a list of steps.
 //!
 //! Each protocol is a folder, whose `mod.rs` describes the problem and implements `Definition`. `CONTRIBUTING.md` lists
-//! the other files. [`PROTOCOLS`] lists the protocols for the catalogue.
+//! the other files. [`protocols`] lists the protocols for the catalogue.
 
 pub mod comparison;
 pub mod idempotent_request;

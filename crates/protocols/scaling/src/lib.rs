@@ -13,7 +13,7 @@
 //! forms, such as those in `peak_shaving/closed_forms.rs`.
 //!
 //! Each protocol is a folder, whose `mod.rs` describes the problem and implements `Definition`. `CONTRIBUTING.md` lists
-//! the other files. [`PROTOCOLS`] lists the protocols for the catalogue.
+//! the other files. [`protocols`] lists the protocols for the catalogue.
 
 mod cards;
 mod numbering;

@@ -7,7 +7,7 @@
 //! Start reading at [`web_session`], and then follow a request through `browser.rs`, `balancer.rs` and `server/`.
 //!
 //! The protocol's `mod.rs` describes the problem and implements `Definition`, and `CONTRIBUTING.md` lists the other
-//! files. [`PROTOCOLS`] lists it for the catalogue.
+//! files. [`protocols`] lists it for the catalogue.
 
 pub mod comparison;
 mod web_session;

@@ -1,36 +1,46 @@
 //! The macro that turns folders into protocols.
 
-/// Declares a module for each folder and lists them as `PROTOCOLS`. `with <file>` names a file with its own measures.
+/// Declares a module for each folder, with its program's ID and family. `with <file>` names a file with its own measures.
 macro_rules! programs {
-    ($($folder:ident: $family:ident $(with $measures:ident)?,)+) => {
-        $(pub mod $folder {
-            use faultline_check::VerdictTexts;
-            use faultline_program::Program;
-            use faultline_program::description::*;
-            use faultline_protocol::prelude::*;
+    ($($folder:ident: $id:literal in $family:ident $(with $measures:ident)?,)+) => {
+        $(mod $folder {
+            use faultline_program::{Measures, Program};
+            use faultline_protocol::Family;
+            use faultline_protocol::content::{Folder, Library};
 
             programs!(@measures $($measures)?);
-            include!(concat!(env!("OUT_DIR"), "/", stringify!($folder), ".rs"));
 
-            pub const PROGRAM: Program = Program::listed(ID, Family::$family, description);
+            struct Files;
 
-            /// A function, so that the page loads the description with the program's chunk.
-            fn description() -> &'static Description {
-                &DESCRIPTION
+            impl Folder for Files {
+                const NAME: &'static str = stringify!($folder);
             }
 
-            #[test]
-            fn the_description_matches_the_program() {
-                crate::tests::check_description(&[&PROGRAM], &DESCRIPTION);
+            pub const fn program<L: Library>() -> Program {
+                Program::listed::<Files, L>($id, Family::$family, MEASURES)
             }
 
-            #[test]
-            fn a_copy_runs_alike_in_the_playground() {
-                crate::tests::check_copies(&[&PROGRAM]);
+            #[cfg(test)]
+            mod tests {
+                use faultline_protocol::content::Library;
+                use faultline_testkit::SourceFiles;
+
+                static PROGRAM: &[&dyn faultline_protocol::Protocol] = &[&super::program::<SourceFiles>()];
+
+                #[test]
+                fn the_description_matches_the_program() {
+                    assert_eq!($id, stringify!($folder).replace('_', "-"));
+                    crate::tests::check_description(PROGRAM, SourceFiles::description::<super::Files>());
+                }
+
+                #[test]
+                fn a_copy_runs_alike_in_the_playground() {
+                    crate::tests::check_copies(PROGRAM);
+                }
             }
         })+
 
-        faultline_protocol::family![$($folder::PROGRAM),+];
+        faultline_protocol::family!(@list<L> $($folder: const { $folder::program::<L>() }),+);
     };
     (@measures) => {
         const MEASURES: Measures = faultline_check::measure::traffic;

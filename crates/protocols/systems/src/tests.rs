@@ -1,6 +1,6 @@
 //! The checks that catalogue programs must pass beyond those of every protocol.
 
-use faultline_program::description::Description;
+use faultline_program::description::{Description, mismatches};
 use faultline_protocol::{Expected, Family, Protocol, Value};
 use faultline_scenario::program::copy;
 use faultline_testkit::{Catalogue, Run, Scenario, runs};
@@ -8,7 +8,7 @@ use faultline_testkit::{Catalogue, Run, Scenario, runs};
 pub fn check_description(program: &'static [&dyn Protocol], description: &Description) {
     assert_eq!(description.incident.is_some(), program[0].family() == Family::Incidents);
     for (listed, run) in runs(Catalogue(program)) {
-        let mismatches = description.mismatches(&run.topology, &run.trace);
+        let mismatches = mismatches(description, &run.topology, &run.trace);
         assert!(
             mismatches.is_empty(),
             "{}: missing or unknown in program.toml: {mismatches:?}",

@@ -13,7 +13,7 @@
 //! that workload, and then at [`two_phase_commit`], with its `coordinator.rs` and `participant.rs`.
 //!
 //! Each protocol is a folder, whose `mod.rs` describes the problem and implements `Definition`. `CONTRIBUTING.md` lists
-//! the other files. [`PROTOCOLS`] lists the protocols for the catalogue.
+//! the other files. [`protocols`] lists the protocols for the catalogue.
 
 pub mod best_effort_notification;
 pub mod comparison;

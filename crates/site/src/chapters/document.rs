@@ -134,7 +134,7 @@ impl Page<'_> {
             (SHOP, invitation, self.say("Open the shop simulator", "打开商店模拟器"))
         } else {
             let invitation = self.say("Send requests and crash nodes yourself.", "亲手发请求、让节点宕机。");
-            (subject.sandbox()?, invitation, self.words(&OPEN_SANDBOX))
+            (subject.sandbox?, invitation, self.words(&OPEN_SANDBOX))
         };
 
         Some(html! {

@@ -1,7 +1,7 @@
 //! The order in which a guess shows its options. Authors tend to write the right one last.
 
 use faultline_chapters::{CHAPTERS, Chapter};
-use faultline_index::interview::STOPS;
+use faultline_index::interview::all_stops;
 use faultline_text::Text;
 
 /// The options as shown, each with its index in the chapter's file, under which a reader's guess is stored.
@@ -17,7 +17,7 @@ pub(crate) fn shown_options(chapter: &Chapter) -> Vec<(usize, &Text)> {
 }
 
 fn is_on_path(chapter: &Chapter) -> bool {
-    STOPS.iter().any(|stop| stop.chapter == chapter.id)
+    all_stops().iter().any(|stop| stop.chapter == chapter.id)
 }
 
 #[cfg(test)]

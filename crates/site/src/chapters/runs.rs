@@ -1,7 +1,7 @@
 //! The simulations and searches behind a chapter, which both languages share.
 
 use crate::interview::Alternatives;
-use faultline_chapters::live::Outcome;
+use faultline_chapters::live::{self, Outcome};
 use faultline_chapters::{Chapter, asking};
 use faultline_figure::ShownRun;
 use faultline_figure::subject::suited_to;
@@ -79,9 +79,13 @@ impl Runs {
             fix: Staged::of("cure", asking(fix.run, property, catalogue)?),
             guess,
             task: Staged::of("task", asking(task.search.run, task.search.property, catalogue)?),
-            attempts: task.attempts.iter().map(|attempt| task.attempted(attempt, catalogue)).collect::<Read<_>>()?,
+            attempts: task
+                .attempts
+                .iter()
+                .map(|attempt| faultline_chapters::attempted(task, attempt, catalogue))
+                .collect::<Read<_>>()?,
             searched: asking(chapter.search.run, chapter.search.property, catalogue)?.scenario,
-            further: further.as_ref().map(|(_, search)| search.outcome(catalogue, 0, &mut drop)).transpose()?,
+            further: further.as_ref().map(|(_, search)| live::outcome(search, catalogue, 0, &mut drop)).transpose()?,
             follow_ups: follow_ups.iter().filter_map(|asked| thumbnails.get(asked.run)).cloned().collect(),
             alternatives: Alternatives::of_stop(chapter.id, catalogue)?,
         })

@@ -3,7 +3,7 @@
 use crate::document::Document;
 use faultline_figure::ShownRun;
 use faultline_figure::measures::named;
-use faultline_index::interview::{STOPS, Table};
+use faultline_index::interview::{Table, all_stops};
 use faultline_link::parsing::Read;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::Link;
@@ -25,7 +25,7 @@ impl Alternatives {
             let results = runs.map(|run| Ok(results(&run?, table.results))).collect::<Read<_>>()?;
             Ok(Alternatives { table, results })
         };
-        STOPS.iter().filter(|stop| stop.id == id).flat_map(|stop| stop.tables).map(measure).collect()
+        all_stops().iter().filter(|stop| stop.id == id).flat_map(|stop| stop.tables).map(measure).collect()
     }
 
     pub fn html(&self, document: &Document) -> Markup {

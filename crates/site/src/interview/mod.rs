@@ -19,7 +19,7 @@ use crate::shell::Shell;
 use faultline_chapters::Chapter;
 use faultline_header::TOPICS;
 use faultline_index::front::{COURSE, COURSE_FOLDER, INTERVIEW, INTERVIEW_FOLDER};
-use faultline_index::interview::{PARTS, STOPS, Stop, folder_of};
+use faultline_index::interview::{Stop, all_stops, folder_of, parts};
 use faultline_scenario::catalogue::Catalogue;
 use faultline_text::{Text, say};
 use maud::{Markup, html};
@@ -32,7 +32,7 @@ const INTRODUCTION: Text = Text::new(
 
 /// Whether a stop's deck is where its chapter's flashcards are listed. Two stops may share a chapter.
 fn is_home(stop: &Stop) -> bool {
-    stop.id == stop.chapter || STOPS.iter().all(|other| other.id != stop.chapter)
+    stop.id == stop.chapter || all_stops().iter().all(|other| other.id != stop.chapter)
 }
 
 fn href(chapter: &Chapter, document: &Document) -> String {
@@ -41,7 +41,7 @@ fn href(chapter: &Chapter, document: &Document) -> String {
 
 /// The list of stops, their pages and their figures, in both languages: each one's path in the site, and its text.
 pub(crate) fn files(catalogue: Catalogue, shell: &Shell, base: Option<&str>) -> Result<Vec<(String, String)>, Failure> {
-    let lessons = (0..STOPS.len()).map(|index| Lesson::of(index, catalogue)).collect::<Result<Vec<_>, _>>()?;
+    let lessons = (0..all_stops().len()).map(|index| Lesson::of(index, catalogue)).collect::<Result<Vec<_>, _>>()?;
 
     let mut files = Vec::new();
     for edition in EDITIONS {
@@ -60,7 +60,7 @@ pub(crate) fn files(catalogue: Catalogue, shell: &Shell, base: Option<&str>) -> 
 
 /// Those of all its pages.
 pub(crate) fn folders() -> impl Iterator<Item = String> {
-    [INTERVIEW_FOLDER.to_owned()].into_iter().chain(STOPS.iter().map(|stop| folder_of(stop.id)))
+    [INTERVIEW_FOLDER.to_owned()].into_iter().chain(all_stops().iter().map(|stop| folder_of(stop.id)))
 }
 
 fn main(lessons: &[Lesson], save_offline: &Markup, document: &Document) -> Markup {
@@ -77,7 +77,7 @@ fn main(lessons: &[Lesson], save_offline: &Markup, document: &Document) -> Marku
         div id="path" {
             p.progress.scripted { progress max=(lessons.len()) aria-labelledby="read-count" {} span.small.muted id="read-count" {} }
             p.tools.scripted { a.button.first id="next-stop" href="#continue" hidden {} (save_offline) }
-            @for part in PARTS {
+            @for part in parts() {
                 section {
                     h2 { (edition.words(&part.title)) }
                     @for lesson in rest.by_ref().take(part.stops.len()) { (lesson.entry(document)) }
@@ -99,8 +99,8 @@ fn main(lessons: &[Lesson], save_offline: &Markup, document: &Document) -> Marku
 /// A link from a chapter on the path to its place there.
 pub(crate) fn way_back(chapter: &str, document: &Document) -> Markup {
     html! {
-        @if let Some((number, _)) = (1..).zip(STOPS).find(|(_, stop)| stop.id == chapter) {
-            @let count = STOPS.len();
+        @if let Some((number, _)) = (1..).zip(all_stops()).find(|(_, stop)| stop.id == chapter) {
+            @let count = all_stops().len();
             p.following {
                 b { (document.edition.words(&say!("{INTERVIEW}: question {number} of {count}", "{INTERVIEW:#}：第 {number} 题，共 {count} 题"))) }
                 a.button href=(document.href(&folder_of(chapter))) {
@@ -116,9 +116,9 @@ pub(crate) fn next_stops(chapter: &str, document: &Document) -> Markup {
     let edition = document.edition;
     let page = document.href(INTERVIEW_FOLDER);
     html! {
-        @for (index, stop) in STOPS.iter().enumerate().filter(|(_, stop)| stop.chapter == chapter) {
+        @for (index, stop) in all_stops().iter().enumerate().filter(|(_, stop)| stop.chapter == chapter) {
             p.following data-stop=(stop.id) hidden {
-                @if let Some((next, [name, question, _])) = STOPS.get(index + 1).and_then(|it| Some(it).zip(stops::texts(it))) {
+                @if let Some((next, [name, question, _])) = all_stops().get(index + 1).and_then(|it| Some(it).zip(stops::texts(it))) {
                     span { b { (index + 2) " " (edition.words(name)) } br; (edition.words(question)) }
                     a.button.first href=(document.href(&folder_of(next.id))) { (edition.say("Next question", "下一题")) }
                 } @else {

@@ -8,7 +8,7 @@ use crate::live;
 use crate::prose::{bullets, with_key_terms};
 use faultline_chapters::{CHAPTERS, Chapter};
 use faultline_index::front::{INTERVIEW, INTERVIEW_FOLDER};
-use faultline_index::interview::{PARTS, STOPS, Stop, folder_of};
+use faultline_index::interview::{Stop, all_stops, folder_of, parts};
 use faultline_link::parsing::ParseError;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::TRIES;
@@ -41,7 +41,7 @@ pub(super) fn texts(stop: &'static Stop) -> Option<[&'static Text; 3]> {
 
 impl Lesson {
     pub fn of(index: usize, catalogue: Catalogue) -> Result<Lesson, Failure> {
-        let stop = &STOPS[index];
+        let stop = &all_stops()[index];
         let failed = |reason: &str| Failure::Input(format!("stop {}: {reason}", stop.id));
         let unreadable = |bad: Box<ParseError>| failed(&bad.sentence().en);
         let (chapter, [name, question, answer]) =
@@ -106,11 +106,11 @@ impl Lesson {
 
     fn position(&self, document: &Document) -> Markup {
         let edition = document.edition;
-        let part = PARTS.iter().find(|part| part.stops.contains(&self.stop.id));
+        let part = parts().iter().find(|part| part.stops.contains(&self.stop.id));
         html! {
             nav.position.small aria-label=(edition.words(&INTERVIEW)) {
                 a href={ (document.href(INTERVIEW_FOLDER)) "#path/" (self.stop.id) } { (edition.words(&INTERVIEW)) }
-                span.muted { @if let Some(part) = part { (edition.words(&part.title)) " · " } (self.number) " / " (STOPS.len()) }
+                span.muted { @if let Some(part) = part { (edition.words(&part.title)) " · " } (self.number) " / " (all_stops().len()) }
             }
         }
     }
@@ -140,7 +140,7 @@ impl Lesson {
         let edition = document.edition;
         let count = 1 + self.chapter.follow_ups.len();
         let cards = format!("{}#cards", document.href(INTERVIEW_FOLDER));
-        let (next, name) = match STOPS.get(self.number) {
+        let (next, name) = match all_stops().get(self.number) {
             Some(next) => (document.href(&folder_of(next.id)), NEXT_QUESTION),
             None => (cards.clone(), Text::new("Test yourself", "用闪卡自测")),
         };

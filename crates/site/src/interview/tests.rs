@@ -17,7 +17,7 @@ const KNOWN: Catalogue = Catalogue(CATALOGUE);
 
 /// Those that its stops lead to, each once.
 fn chapters() -> impl Iterator<Item = &'static Chapter> {
-    STOPS
+    all_stops()
         .iter()
         .filter(|stop| is_home(stop))
         .filter_map(|stop| CHAPTERS.iter().find(|chapter| chapter.id == stop.chapter))
@@ -36,10 +36,12 @@ fn every_fundamental_has_its_stop_in_order() {
     let mut missing = Vec::new();
     for line in include_str!("fundamentals.txt").lines().filter(|line| !line.starts_with('#')) {
         let [heading, id, terms] = line.split(" | ").collect::<Vec<_>>()[..] else { panic!("{line}") };
-        position +=
-            STOPS[position..].iter().position(|stop| stop.id == id).unwrap_or_else(|| panic!("out of order: {line}"));
+        position += all_stops()[position..]
+            .iter()
+            .position(|stop| stop.id == id)
+            .unwrap_or_else(|| panic!("out of order: {line}"));
 
-        let text = text_of(&STOPS[position]);
+        let text = text_of(&all_stops()[position]);
         missing.extend(
             terms.split('、').filter(|term| !text.contains(term)).map(|term| format!("{heading}: {id} lacks {term}")),
         );
@@ -71,12 +73,12 @@ fn every_figure_shows_what_its_answer_says() {
     let shell = Shell::read(KNOWN, &built.0).unwrap();
     let document = Document { folder: INTERVIEW_FOLDER.to_owned(), edition: EDITIONS[0], shell: &shell, base: None };
     let lines: Vec<&str> = include_str!("figures.txt").lines().filter(|line| !line.starts_with('#')).collect();
-    assert_eq!(lines.len(), STOPS.len());
+    assert_eq!(lines.len(), all_stops().len());
 
     let mut problems = Vec::new();
     for (index, line) in lines.iter().enumerate() {
         let [id, shown, absent] = line.split('|').map(str::trim).collect::<Vec<_>>()[..] else { panic!("{line}") };
-        assert_eq!(id, STOPS[index].id);
+        assert_eq!(id, all_stops()[index].id);
         let text = figure_text(&Lesson::of(index, KNOWN).unwrap(), &document);
 
         let mut rest = text.as_str();
@@ -98,7 +100,7 @@ fn no_figure_is_taller_than_a_laptops_screen_or_headed_by_a_list_of_settings() {
     let built = Built::new("heights");
     let shell = Shell::read(KNOWN, &built.0).unwrap();
     let mut problems = Vec::new();
-    for (index, edition) in (0..STOPS.len()).flat_map(|index| EDITIONS.map(|edition| (index, edition))) {
+    for (index, edition) in (0..all_stops().len()).flat_map(|index| EDITIONS.map(|edition| (index, edition))) {
         let document = Document { folder: INTERVIEW_FOLDER.to_owned(), edition, shell: &shell, base: None };
         let images = Lesson::of(index, KNOWN).unwrap().drawing.images(&document).unwrap();
         for (path, svg) in images.iter().filter(|(path, _)| !path.ends_with(".small.svg")) {
@@ -106,7 +108,7 @@ fn no_figure_is_taller_than_a_laptops_screen_or_headed_by_a_list_of_settings() {
             let height: f64 = picture.root_element().attribute("height").unwrap().parse().unwrap();
             let mut texts = picture.descendants().filter_map(|node| node.text());
             if height > 800.0 || texts.any(|text| text.starts_with("Before: ") && text.contains("; ")) {
-                problems.push(format!("{}, {path}: {height} px", STOPS[index].id));
+                problems.push(format!("{}, {path}: {height} px", all_stops()[index].id));
             }
         }
     }
@@ -115,7 +117,7 @@ fn no_figure_is_taller_than_a_laptops_screen_or_headed_by_a_list_of_settings() {
 
 #[test]
 fn every_short_answer_is_short_and_has_key_terms() {
-    for stop in STOPS {
+    for stop in all_stops() {
         for (text, characters_max) in [(&stop.short.en, 260), (&stop.short.zh, 110)] {
             let marks = text.matches("**").count();
             assert!(marks >= 4 && marks % 2 == 0, "{text}");
@@ -143,7 +145,7 @@ fn a_claim_about_a_product_names_its_version_or_its_limit() {
         ("sessions", "individual attributes", "按属性写入"),
         ("ordering", "zero-based position", "下标"),
     ] {
-        let stop = STOPS.iter().find(|stop| stop.id == id).unwrap();
+        let stop = all_stops().iter().find(|stop| stop.id == id).unwrap();
         let chapter = CHAPTERS.iter().find(|chapter| chapter.id == stop.chapter).unwrap();
 
         let mut texts = vec![&chapter.answer];
@@ -157,7 +159,7 @@ fn a_claim_about_a_product_names_its_version_or_its_limit() {
 
 #[test]
 fn every_row_of_a_table_has_all_its_results() {
-    let tables = STOPS.iter().flat_map(|stop| Alternatives::of_stop(stop.id, KNOWN).unwrap());
+    let tables = all_stops().iter().flat_map(|stop| Alternatives::of_stop(stop.id, KNOWN).unwrap());
     let counts = tables.map(|Alternatives { table, results }| {
         assert!(results.iter().all(|row| row.len() == table.results.len()), "{}: {results:?}", table.title);
         results.len()

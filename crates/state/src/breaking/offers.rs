@@ -6,7 +6,7 @@ use crate::address::CATALOGUE;
 use crate::{PlayerState, ScenarioEdit};
 use faultline_figure::ShownRun;
 use faultline_figure::suggested;
-use faultline_protocol::entry::{SuggestedChange, Suggestion};
+use faultline_protocol::scenario::{SuggestedChange, Suggestion};
 use faultline_scenario::notation::Notation;
 use faultline_scenario::words::Words;
 use faultline_sim::fault::{Fault, InjectionPoint};

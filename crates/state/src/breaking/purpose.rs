@@ -8,7 +8,7 @@ use crate::verdict::{PropertyStatus, at_end, changes, fails};
 use crate::{PlayerState, ScenarioEdit, ScenarioHandle, partial_run, playhead, words};
 use faultline_figure::ShownRun;
 use faultline_figure::difference::Edit;
-use faultline_protocol::entry::{SuggestedChange, Suggestion};
+use faultline_protocol::scenario::{SuggestedChange, Suggestion};
 use faultline_scenario::Scenario;
 use faultline_scenario::node_map::NodeMap;
 use faultline_scenario::run::PropertyVerdict;

@@ -9,7 +9,7 @@ use crate::shared::Shared;
 use crate::verdict::fails;
 use crate::{ScenarioEdit, partial_run};
 use faultline_figure::{ShownRun, fix_description};
-use faultline_protocol::entry::{SuggestedChange, Suggestion};
+use faultline_protocol::scenario::{SuggestedChange, Suggestion};
 use faultline_protocol::{Parameter, ParameterKind, Value};
 use faultline_scenario::Scenario;
 use faultline_scenario::catalogue::Listed;

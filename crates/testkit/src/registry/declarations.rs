@@ -2,7 +2,7 @@
 
 use super::text::{in_both_languages, is_id, is_name, named};
 use faultline_figure::ShownRun;
-use faultline_protocol::entry::SuggestedChange;
+use faultline_protocol::scenario::SuggestedChange;
 use faultline_protocol::{ParameterKind, Protocol, Value, Values};
 use faultline_scenario::catalogue::{Catalogue, Listed};
 use faultline_scenario::link::{self, Link};

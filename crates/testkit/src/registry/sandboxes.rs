@@ -5,7 +5,7 @@ use crate::{Catalogue, Player, ShownRun, expanded, scenario};
 use faultline_figure::composition::{Composition, Control, ControlKind, TryKind};
 use faultline_figure::live::horizon::EVENTS_MAX;
 use faultline_figure::live::{Grade, Input, Pace, variants};
-use faultline_protocol::sandbox::Sandbox;
+use faultline_protocol::scenario::Sandbox;
 use faultline_sim::fault::Fault;
 use faultline_sim::trace::Ending;
 use std::collections::BTreeSet;

@@ -184,17 +184,18 @@ fn shares(ring: &Ring, owners: usize) -> Vec<Share> {
 mod tests {
     use super::super::LoadBalancer;
     use super::*;
-    use faultline_protocol::entry::ScenarioSpec;
+    use faultline_protocol::scenario::ScenarioSpec;
     use faultline_protocol::{Protocol, Value};
     use faultline_scenario::Scenario;
     use faultline_scenario::catalogue::Listed;
     use faultline_scenario::run::{Run, Scene};
     use faultline_sim::show::{Panel, RingChange};
+    use faultline_testkit::stocked;
 
     fn scenario(id: &str) -> Scenario {
         let scenario_spec: &'static ScenarioSpec =
-            LoadBalancer.scenarios().iter().find(|scenario_spec| scenario_spec.id == id).unwrap();
-        Listed { protocol: &LoadBalancer, scenario_spec }.scenario()
+            stocked::<LoadBalancer>().scenarios().iter().find(|scenario_spec| scenario_spec.id == id).unwrap();
+        Listed { protocol: stocked::<LoadBalancer>(), scenario_spec }.scenario()
     }
 
     /// `None` before the balancer has started.

@@ -58,8 +58,6 @@ use std::sync::Arc;
 /// The load balancer protocol.
 pub struct LoadBalancer;
 
-faultline_protocol::scenarios!(LoadBalancer, "load_balancer");
-
 fn is_provider(node: NodeId, topology: &Topology) -> bool {
     topology.name(node).starts_with('p')
 }
@@ -123,10 +121,7 @@ impl Definition for LoadBalancer {
         SandboxRange::numbers("ring-size", 1..=1_024),
         SandboxRange::times("every", Span::millis(8)..=DURATION_MAX),
     ];
-    const SCENARIOS: &'static [ScenarioSpec] = scenarios::ENTRIES;
-    const SANDBOXES: &'static [Sandbox] = scenarios::SANDBOXES;
     const TIMEOUT_TIMERS: &'static [&'static str] = &["unanswered", "try-again"];
-    const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
 
     fn applies(settings: &Settings, key: &str) -> bool {
         match key {

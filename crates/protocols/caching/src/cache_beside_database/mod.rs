@@ -55,8 +55,6 @@ const REPLICA_FSYNC: Span = Span::micros(500);
 /// The cache-aside protocol.
 pub struct CacheBesideDatabase;
 
-faultline_protocol::scenarios!(CacheBesideDatabase, "cache_beside_database");
-
 impl Definition for CacheBesideDatabase {
     type Settings = Settings;
     const ID: &'static str = "cache-beside-database";
@@ -71,9 +69,6 @@ impl Definition for CacheBesideDatabase {
     const PROPERTIES: &'static [Property] = properties::PROPERTIES;
     const EXPIRY_FREE_PROPERTIES: &'static [&'static str] = &[properties::property::AGREES.id];
     const KEY_TIMEOUTS: &'static [&'static str] = &["second-delete"];
-    const SCENARIOS: &'static [ScenarioSpec] = scenarios::ENTRIES;
-    const SANDBOXES: &'static [Sandbox] = scenarios::SANDBOXES;
-    const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
 
     fn is_checked(settings: &Settings, property: &Property) -> bool {
         property.id != property::OWN_WRITE.id || settings.reloads

@@ -61,8 +61,6 @@ use std::sync::Arc;
 /// The protocol for cache stampedes, penetration and avalanches.
 pub struct CacheUnderLoad;
 
-faultline_protocol::scenarios!(CacheUnderLoad, "cache_under_load");
-
 const INSTANCES: [&str; 8] = ["s1", "s2", "s3", "s4", "s5", "s6", "s7", "s8"];
 const SERVERS: [&str; 10] = ["r1", "r2", "r3", "r4", "r5", "r6", "r7", "r8", "r9", "r10"];
 
@@ -84,9 +82,6 @@ impl Definition for CacheUnderLoad {
     const SERVICE_PROPERTIES: &'static [&'static str] =
         &["database-copes", "one-load", "one-per-process", "no-miss", "servers-cope", "recovers"];
     const NATURAL_LIMITS: &'static [&'static str] = &["absent", "jitter"];
-    const SCENARIOS: &'static [ScenarioSpec] = scenarios::ENTRIES;
-    const SANDBOXES: &'static [Sandbox] = scenarios::SANDBOXES;
-    const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
 
     fn conflict(settings: &Settings) -> Option<Text> {
         settings.conflict()

@@ -47,8 +47,6 @@ use settings::Settings;
 /// Multi-Paxos.
 pub struct MultiPaxos;
 
-faultline_protocol::scenarios!(MultiPaxos, "multi_paxos");
-
 /// Server IDs. Servers start at node 1.
 const SERVERS: [&str; settings::SERVERS_MAX as usize] = ["s1", "s2", "s3", "s4", "s5"];
 
@@ -88,11 +86,8 @@ impl Definition for MultiPaxos {
     const TERMS: &'static [Term] = words::TERMS;
     const SERVICE_PROPERTIES: &'static [&'static str] = &["answered", "caught-up"];
     const KEY_TIMEOUTS: &'static [&'static str] = &["election", "heartbeat"];
-    const SCENARIOS: &'static [ScenarioSpec] = scenarios::ENTRIES;
     const OPERATIONS: &'static [CustomFault] = &[REQUEST];
-    const SANDBOXES: &'static [Sandbox] = scenarios::SANDBOXES;
     const TIMEOUT_TIMERS: &'static [&'static str] = &["election", "patience"];
-    const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
 
     fn applies(settings: &Settings, key: &str) -> bool {
         settings.applies(key)

@@ -105,7 +105,7 @@ proptest! {
         reads in prop::sample::select(vec!["majority", "lease", "log"]),
         window in 1u32..=4,
     ) {
-        static ONLY: &[&dyn Protocol] = &[&MultiPaxos];
+        static ONLY: &[&dyn Protocol] = &[faultline_testkit::stocked::<MultiPaxos>()];
         let restarts = ["s1", "s2", "s3"].map(|server| format!("restart={server}@4s"));
         let faults = [&faults[..], &restarts].concat().join("&");
         let group = format!("servers=5&members=3&open-slots={window}");

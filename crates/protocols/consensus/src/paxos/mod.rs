@@ -47,8 +47,6 @@ use settings::{Mistake, Settings};
 /// Single-decree Paxos.
 pub struct Paxos;
 
-faultline_protocol::scenarios!(Paxos, "paxos");
-
 static CUSTOM_FAULTS: &[CustomFault] = &[CustomFault {
     key: "garble",
     name: Text::new("Corrupt the accepted value", "损坏已接受的值"),
@@ -72,10 +70,7 @@ impl Definition for Paxos {
     const PROPERTIES: &'static [Property] = properties::PROPERTIES;
     const TERMS: &'static [Term] = words::TERMS;
     const SERVICE_PROPERTIES: &'static [&'static str] = &["a-value-is-chosen"];
-    const SCENARIOS: &'static [ScenarioSpec] = scenarios::ENTRIES;
     const OPERATIONS: &'static [CustomFault] = &[operations::PROPOSE, operations::TIME_OUT];
-    const SANDBOXES: &'static [Sandbox] = scenarios::SANDBOXES;
-    const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
 
     fn conflict(settings: &Settings) -> Option<Text> {
         settings.conflict()

@@ -1,14 +1,15 @@
 //! Tests against published tables and under random faults.
 
+use super::Paxos;
 use super::properties::property::LINEARIZABLE;
 use super::rules::{AcceptanceLog, AcceptorState, Number, Proposal, Value, value_to_propose};
-use super::scenarios::ENTRIES;
 use crate::tests::scenario;
 use faultline_check::Verdict;
 use faultline_components::consensus::majority;
 use faultline_protocol::prelude::*;
 use faultline_scenario::run::Run;
 use faultline_testkit::rows;
+use faultline_testkit::stocked;
 use proptest::prelude::*;
 
 /// Runs `paxos?<query>`.
@@ -160,7 +161,7 @@ fn a_wrong_response_is_explained_by_the_conflicting_operation() {
 /// The history panel and the verdict agree.
 #[test]
 fn the_history_panel_shows_the_violation_at_the_same_event() {
-    for entry in ENTRIES {
+    for entry in stocked::<Paxos>().scenarios() {
         let run = Run::of(scenario(&format!("1/{}", entry.id)));
         let breaks = |event| matches!(history(&run, event).explained, Explained::Not(_));
         let checked = run.verdicts.iter().find(|checked| checked.property.id == LINEARIZABLE.id).expect("a verdict");

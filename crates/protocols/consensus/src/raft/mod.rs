@@ -53,8 +53,6 @@ use settings::Settings;
 /// The Raft consensus algorithm.
 pub struct Raft;
 
-faultline_protocol::scenarios!(Raft, "raft");
-
 /// Node IDs by index: the writing client, then the servers. The reading client, if any, follows the last server.
 const NODE_IDS: [&str; 1 + settings::SERVERS_MAX as usize] = ["c1", "s1", "s2", "s3", "s4", "s5", "s6", "s7"];
 
@@ -121,11 +119,8 @@ impl Definition for Raft {
     const SERVICE_PROPERTIES: &'static [&'static str] =
         &["healthy-leader-stays", "answered", "elections-go-on", "replication-goes-on"];
     const KEY_TIMEOUTS: &'static [&'static str] = &["election", "heartbeat"];
-    const SCENARIOS: &'static [ScenarioSpec] = scenarios::ENTRIES;
     const OPERATIONS: &'static [CustomFault] = &[REQUEST];
-    const SANDBOXES: &'static [Sandbox] = scenarios::SANDBOXES;
     const TIMEOUT_TIMERS: &'static [&'static str] = &["election", "handover", "patience"];
-    const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
 
     fn applies(settings: &Settings, key: &str) -> bool {
         settings.applies(key)

@@ -42,8 +42,6 @@ use settings::{LOCK, SERVERS_MAX, Settings};
 /// The memcached lock protocol.
 pub struct MemcachedLock;
 
-faultline_protocol::scenarios!(MemcachedLock, "memcached_lock");
-
 static PROPERTY_LIST: [Property; PROPERTIES] = locking::properties::<MemcachedLock>();
 
 const SERVER_NAMES: [&str; SERVERS_MAX as usize] = ["m1", "m2", "m3"];
@@ -79,10 +77,7 @@ impl Definition for MemcachedLock {
     const TERMS: &'static [Term] = words::TERMS;
     const SERVICE_PROPERTIES: &'static [&'static str] = &["every-client-is-served", "freed-after-a-crash"];
     const KEY_TIMEOUTS: &'static [&'static str] = &["lease"];
-    const SCENARIOS: &'static [ScenarioSpec] = scenarios::ENTRIES;
-    const SANDBOXES: &'static [Sandbox] = scenarios::SANDBOXES;
     const TIMEOUT_TIMERS: &'static [&'static str] = &["no-reply", "lease-end"];
-    const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
 
     fn applies(settings: &Settings, key: &str) -> bool {
         settings.applies(key)

@@ -42,8 +42,6 @@ use settings::Settings;
 /// A lock on a single Redis primary, with an optional replica.
 pub struct RedisLock;
 
-faultline_protocol::scenarios!(RedisLock, "redis_lock");
-
 static PROPERTY_LIST: [Property; PROPERTIES] = locking::properties::<RedisLock>();
 
 const PRIMARY: &str = "m";
@@ -118,10 +116,7 @@ impl Definition for RedisLock {
     const TERMS: &'static [Term] = words::TERMS;
     const SERVICE_PROPERTIES: &'static [&'static str] = &["every-client-is-served", "freed-after-a-crash"];
     const KEY_TIMEOUTS: &'static [&'static str] = &["lease"];
-    const SCENARIOS: &'static [ScenarioSpec] = scenarios::ENTRIES;
-    const SANDBOXES: &'static [Sandbox] = scenarios::SANDBOXES;
     const TIMEOUT_TIMERS: &'static [&'static str] = &["waited", "no-reply", "lease-end"];
-    const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
 
     fn conflict(settings: &Settings) -> Option<Text> {
         settings.conflict()

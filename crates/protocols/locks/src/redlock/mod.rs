@@ -49,8 +49,6 @@ use std::cmp::Reverse;
 /// A lock on a majority of independent Redis instances.
 pub struct RedLock;
 
-faultline_protocol::scenarios!(RedLock, "redlock");
-
 static PROPERTY_LIST: [Property; PROPERTIES] = locking::properties::<RedLock>();
 
 const INSTANCE_IDS: [&str; MASTERS_MAX as usize] = ["m1", "m2", "m3", "m4", "m5", "m6", "m7"];
@@ -71,10 +69,7 @@ impl Definition for RedLock {
     const TERMS: &'static [Term] = words::TERMS;
     const SERVICE_PROPERTIES: &'static [&'static str] = &["every-client-is-served", "freed-after-a-crash"];
     const KEY_TIMEOUTS: &'static [&'static str] = &["lease"];
-    const SCENARIOS: &'static [ScenarioSpec] = scenarios::ENTRIES;
-    const SANDBOXES: &'static [Sandbox] = scenarios::SANDBOXES;
     const TIMEOUT_TIMERS: &'static [&'static str] = &["no-reply", "lease-end"];
-    const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
 
     fn applies(settings: &Settings, key: &str) -> bool {
         settings.applies(key)

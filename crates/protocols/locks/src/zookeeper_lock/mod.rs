@@ -50,8 +50,6 @@ use settings::{LOCK, Settings};
 /// The ZooKeeper lock protocol.
 pub struct ZooKeeperLock;
 
-faultline_protocol::scenarios!(ZooKeeperLock, "zookeeper_lock");
-
 static PROPERTY_LIST: [Property; PROPERTIES] = locking::properties::<ZooKeeperLock>();
 
 /// Server IDs. Without faults, the last is elected.
@@ -94,10 +92,7 @@ impl Definition for ZooKeeperLock {
     const SERVICE_PROPERTIES: &'static [&'static str] =
         &["every-client-is-served", "freed-after-a-crash", "first-come-first-served", "one-woken-per-release"];
     const KEY_TIMEOUTS: &'static [&'static str] = &["session"];
-    const SCENARIOS: &'static [ScenarioSpec] = scenarios::ENTRIES;
-    const SANDBOXES: &'static [Sandbox] = scenarios::SANDBOXES;
     const TIMEOUT_TIMERS: &'static [&'static str] = &["silence", "session-expiry"];
-    const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
 
     /// The session timeout plays the role of the other locks' lease.
     fn known_as(key: &'static str) -> &'static str {

@@ -63,8 +63,6 @@ const SERVERS: [&str; 9] = ["s1", "s2", "s3", "s4", "s5", "s6", "s7", "s8", "s9"
 /// The primary/replica protocol.
 pub struct LeaderFollower;
 
-faultline_protocol::scenarios!(LeaderFollower, "leader_follower");
-
 impl Definition for LeaderFollower {
     type Settings = Settings;
     const ID: &'static str = "leader-follower";
@@ -80,11 +78,8 @@ impl Definition for LeaderFollower {
     const SERVICE_PROPERTIES: &'static [&'static str] = &["available"];
     const KEY_TIMEOUTS: &'static [&'static str] = &["wait-limit", "timeout"];
     const NATURAL_LIMITS: &'static [&'static str] = &["writes"];
-    const SCENARIOS: &'static [ScenarioSpec] = scenarios::ENTRIES;
     const OPERATIONS: &'static [CustomFault] = &[read(SERVER), write(SERVER), BURST];
-    const SANDBOXES: &'static [Sandbox] = scenarios::SANDBOXES;
     const TIMEOUT_TIMERS: &'static [&'static str] = &["timeout", "wait-limit", "read-wait", "silence"];
-    const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
 
     fn applies(settings: &Settings, key: &str) -> bool {
         settings.applies(key)

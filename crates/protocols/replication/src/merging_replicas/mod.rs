@@ -43,8 +43,6 @@ use settings::{NAMES, Settings};
 /// Replicas that converge by merging CRDTs.
 pub struct MergingReplicas;
 
-faultline_protocol::scenarios!(MergingReplicas, "merging_replicas");
-
 impl Definition for MergingReplicas {
     type Settings = Settings;
     const ID: &'static str = "merging-replicas";
@@ -56,9 +54,6 @@ impl Definition for MergingReplicas {
     const TERMS: &'static [Term] = words::TERMS;
     const CUSTOM_FAULTS: &'static [CustomFault] = words::CUSTOM_FAULTS;
     const PROPERTIES: &'static [Property] = properties::PROPERTIES;
-    const SCENARIOS: &'static [ScenarioSpec] = scenarios::ENTRIES;
-    const SANDBOXES: &'static [Sandbox] = scenarios::SANDBOXES;
-    const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
 
     fn conflict(settings: &Settings) -> Option<Text> {
         settings.conflict()

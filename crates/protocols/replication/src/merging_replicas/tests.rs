@@ -1,6 +1,5 @@
 //! Tests against published cases, the merge laws and faults.
 
-use super::MergingReplicas;
 use super::history::History;
 use super::message::{Record, Snapshot};
 use super::settings::{Mistake, Settings};
@@ -20,9 +19,7 @@ const LOSSY: [&str; 3] = ["merge=two-phase", "merge=last-write", "users=likes&me
 
 fn scenario(rest: &str) -> Scenario {
     let link = format!("1/merging-replicas{rest}");
-    Link::read(&link, Catalogue(&[&MergingReplicas]))
-        .unwrap_or_else(|bad| panic!("{link}: {}", bad.sentence()))
-        .scenario
+    Link::read(&link, Catalogue(crate::PROTOCOLS)).unwrap_or_else(|bad| panic!("{link}: {}", bad.sentence())).scenario
 }
 
 fn settings(parameters: &str) -> Settings {

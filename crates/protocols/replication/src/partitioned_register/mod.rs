@@ -62,8 +62,6 @@ const LATENCY_RATIO: u64 = 20;
 /// The CAP register protocol.
 pub struct PartitionedRegister;
 
-faultline_protocol::scenarios!(PartitionedRegister, "partitioned_register");
-
 impl Definition for PartitionedRegister {
     type Settings = Settings;
     const ID: &'static str = "partitioned-register";
@@ -76,11 +74,8 @@ impl Definition for PartitionedRegister {
     const TERMS: &'static [Term] = words::TERMS;
     const PROPERTIES: &'static [Property] = properties::PROPERTIES;
     const SERVICE_PROPERTIES: &'static [&'static str] = &["available"];
-    const SCENARIOS: &'static [ScenarioSpec] = scenarios::ENTRIES;
     const OPERATIONS: &'static [CustomFault] = &[read(&[]), write(&[])];
-    const SANDBOXES: &'static [Sandbox] = scenarios::SANDBOXES;
     const TIMEOUT_TIMERS: &'static [&'static str] = &["timeout", "patience", "suspect", "lease-ends"];
-    const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
 
     fn conflict(settings: &Settings) -> Option<Text> {
         settings.conflict()

@@ -55,8 +55,6 @@ const SERVER_NAMES: [&str; 9] = ["s1", "s2", "s3", "s4", "s5", "s6", "s7", "s8",
 /// A Dynamo-style quorum store.
 pub struct QuorumStore;
 
-faultline_protocol::scenarios!(QuorumStore, "quorum_store");
-
 impl Definition for QuorumStore {
     type Settings = Settings;
     const ID: &'static str = "quorum-store";
@@ -71,11 +69,8 @@ impl Definition for QuorumStore {
     const PROPERTIES: &'static [Property] = properties::PROPERTIES;
     const SERVICE_PROPERTIES: &'static [&'static str] = &["available", "no-hints-left"];
     const KEY_TIMEOUTS: &'static [&'static str] = &["hint-window", "gc-grace"];
-    const SCENARIOS: &'static [ScenarioSpec] = scenarios::ENTRIES;
     const OPERATIONS: &'static [CustomFault] = &[read(SERVER), write(SERVER)];
-    const SANDBOXES: &'static [Sandbox] = scenarios::SANDBOXES;
     const TIMEOUT_TIMERS: &'static [&'static str] = &["timeout", "silence"];
-    const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
 
     fn conflict(settings: &Settings) -> Option<Text> {
         settings.conflict()

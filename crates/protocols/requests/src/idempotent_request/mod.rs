@@ -57,8 +57,6 @@ type Redis = redis::Server<Message>;
 /// The idempotent request protocol.
 pub struct IdempotentRequest;
 
-faultline_protocol::scenarios!(IdempotentRequest, "idempotent_request");
-
 impl Definition for IdempotentRequest {
     type Settings = Settings;
     const ID: &'static str = "idempotent-request";
@@ -73,9 +71,6 @@ impl Definition for IdempotentRequest {
     const PROPERTIES: &'static [Property] = properties::PROPERTIES;
     const SERVICE_PROPERTIES: &'static [&'static str] = &["not-locked-out"];
     const KEY_TIMEOUTS: &'static [&'static str] = &["lease", "timeout"];
-    const SCENARIOS: &'static [ScenarioSpec] = scenarios::ENTRIES;
-    const SANDBOXES: &'static [Sandbox] = scenarios::SANDBOXES;
-    const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
 
     fn conflict(settings: &Settings) -> Option<Text> {
         settings.conflict()

@@ -54,8 +54,6 @@ type Broker = broker::Server<Message, Step>;
 /// The ordered requests protocol.
 pub struct OrderedRequests;
 
-faultline_protocol::scenarios!(OrderedRequests, "ordered_requests");
-
 impl Definition for OrderedRequests {
     type Settings = Settings;
     const ID: &'static str = "ordered-requests";
@@ -70,9 +68,6 @@ impl Definition for OrderedRequests {
     const PROPERTIES: &'static [Property] = properties::PROPERTIES;
     const SERVICE_PROPERTIES: &'static [&'static str] = &["others-go-on"];
     const KEY_TIMEOUTS: &'static [&'static str] = &["session"];
-    const SCENARIOS: &'static [ScenarioSpec] = scenarios::ENTRIES;
-    const SANDBOXES: &'static [Sandbox] = scenarios::SANDBOXES;
-    const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
 
     fn conflict(settings: &Settings) -> Option<Text> {
         settings.conflict()

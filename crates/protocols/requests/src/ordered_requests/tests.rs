@@ -1,8 +1,8 @@
 //! Conformance of the broker to Kafka's test vectors (`tests/vectors/data`), fault tolerance and throughput.
 
+use super::OrderedRequests;
 use super::message::{Action, BrokerMessage, Message, Step};
 use super::properties::property::{ALL_APPLIED, IN_ORDER};
-use super::scenarios::ENTRIES;
 use super::settings::{Guard, Strategy, instance};
 use super::tables::{Row, writes};
 use crate::tests::{FAMILY, scenario};
@@ -11,11 +11,12 @@ use faultline_components::broker::partitioned::group::{Group, Phase, Refusal};
 use faultline_components::broker::partitioned::partitioner::Partitioner::{Crc32, Murmur2};
 use faultline_components::broker::partitioned::sequences::{Admission, Batch, Sequences};
 use faultline_components::store::{Log, Tables};
-use faultline_protocol::entry::SuggestedChange;
 use faultline_protocol::prelude::*;
+use faultline_protocol::scenario::SuggestedChange;
 use faultline_scenario::Scenario;
 use faultline_scenario::run::Run;
 use faultline_scenario::window::long_enough;
+use faultline_testkit::stocked;
 use faultline_testkit::{Player, holds, table};
 
 #[test]
@@ -127,7 +128,11 @@ fn a_hot_key_is_limited_to_single_thread_throughput() {
 /// The run that results from applying a scenario's suggestion, for as long as the page runs it.
 fn suggested(id: &str, key: &str, value: &str) -> Run {
     let id = format!("ordered-requests-{id}");
-    let mut offered = ENTRIES.iter().filter(|entry| entry.id == id).flat_map(|entry| entry.suggestions);
+    let mut offered = stocked::<OrderedRequests>()
+        .scenarios()
+        .iter()
+        .filter(|entry| entry.id == id)
+        .flat_map(|entry| entry.suggestions);
     assert!(
         offered.any(|offer| matches!(offer.change, SuggestedChange::Parameter(k, v) if (k, v) == (key, value))),
         "{id}"

@@ -57,8 +57,6 @@ use settings::{FSYNC, Settings, Strategy};
 /// The peak-shaving protocol.
 pub struct PeakShaving;
 
-faultline_protocol::scenarios!(PeakShaving, "peak_shaving");
-
 impl Definition for PeakShaving {
     type Settings = Settings;
     const ID: &'static str = "peak-shaving";
@@ -71,10 +69,7 @@ impl Definition for PeakShaving {
     const CUSTOM_FAULTS: &'static [CustomFault] = words::CUSTOM_FAULTS;
     const PROPERTIES: &'static [Property] = properties::PROPERTIES;
     const SERVICE_PROPERTIES: &'static [&'static str] = &["in-time", "not-overrun", "answered", "last-pieces-found"];
-    const SCENARIOS: &'static [ScenarioSpec] = scenarios::ENTRIES;
     const OPERATIONS: &'static [CustomFault] = operations::OPERATIONS;
-    const SANDBOXES: &'static [Sandbox] = scenarios::SANDBOXES;
-    const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
 
     fn conflict(settings: &Settings) -> Option<Text> {
         settings.conflict()

@@ -56,8 +56,6 @@ use std::sync::Arc;
 /// The resharding protocol.
 pub struct Resharding;
 
-faultline_protocol::scenarios!(Resharding, "resharding");
-
 /// A running shard's layout, which saves placing every row again.
 fn layout(view: &View, settings: &Settings) -> Arc<Layout> {
     map::layout_in(view).unwrap_or_else(|| Arc::new(Layout::of(*settings)))
@@ -74,10 +72,7 @@ impl Definition for Resharding {
     const TERMS: &'static [Term] = words::TERMS;
     const PROPERTIES: &'static [Property] = properties::PROPERTIES;
     const SERVICE_PROPERTIES: &'static [&'static str] = &["short-wait"];
-    const SCENARIOS: &'static [ScenarioSpec] = scenarios::ENTRIES;
     const OPERATIONS: &'static [CustomFault] = operations::OPERATIONS;
-    const SANDBOXES: &'static [Sandbox] = scenarios::SANDBOXES;
-    const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
 
     fn conflict(settings: &Settings) -> Option<Text> {
         settings.conflict()

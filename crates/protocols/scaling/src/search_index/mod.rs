@@ -55,8 +55,6 @@ use tables::{Products, Store};
 /// The search index protocol.
 pub struct SearchIndex;
 
-faultline_protocol::scenarios!(SearchIndex, "search_index");
-
 impl Definition for SearchIndex {
     type Settings = Settings;
     const ID: &'static str = "search-index";
@@ -70,11 +68,8 @@ impl Definition for SearchIndex {
     const PROPERTIES: &'static [Property] = properties::PROPERTIES;
     const SERVICE_PROPERTIES: &'static [&'static str] = &["bounded-lag"];
     const KEY_TIMEOUTS: &'static [&'static str] = &["gc-deletes"];
-    const SCENARIOS: &'static [ScenarioSpec] = scenarios::ENTRIES;
     const OPERATIONS: &'static [CustomFault] = operations::OPERATIONS;
-    const SANDBOXES: &'static [Sandbox] = scenarios::SANDBOXES;
     const TIMEOUT_TIMERS: &'static [&'static str] = &["timeout", "replica-timeout"];
-    const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
 
     fn conflict(settings: &Settings) -> Option<Text> {
         settings.conflict()

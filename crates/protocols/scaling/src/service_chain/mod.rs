@@ -55,8 +55,6 @@ use users::Users;
 /// The service-chain protocol.
 pub struct ServiceChain;
 
-faultline_protocol::scenarios!(ServiceChain, "service_chain");
-
 fn is_database(node: NodeId, topology: &Topology) -> bool {
     topology.name(node).starts_with("db")
 }
@@ -76,11 +74,8 @@ impl Definition for ServiceChain {
         &["few-calls", "no-work-for-nobody", "recovers", "goodput", "answered", "contained", "breaker-probes"];
     const KEY_TIMEOUTS: &'static [&'static str] = &["timeout", "user-timeout"];
     const NATURAL_LIMITS: &'static [&'static str] = &["budget", "errors"];
-    const SCENARIOS: &'static [ScenarioSpec] = scenarios::ENTRIES;
     const OPERATIONS: &'static [CustomFault] = operations::OPERATIONS;
-    const SANDBOXES: &'static [Sandbox] = scenarios::SANDBOXES;
     const TIMEOUT_TIMERS: &'static [&'static str] = &["time-out"];
-    const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
 
     fn applies(settings: &Settings, key: &str) -> bool {
         settings.applies(key)

@@ -55,8 +55,6 @@ const FSYNC: Distribution = Distribution::Fixed(Span::micros(500));
 /// The unique ID protocol.
 pub struct UniqueIds;
 
-faultline_protocol::scenarios!(UniqueIds, "unique_ids");
-
 impl Definition for UniqueIds {
     type Settings = Settings;
     const ID: &'static str = "unique-ids";
@@ -70,10 +68,7 @@ impl Definition for UniqueIds {
     const PROPERTIES: &'static [Property] = properties::PROPERTIES;
     const SERVICE_PROPERTIES: &'static [&'static str] = &["in-time", "even"];
     const NATURAL_LIMITS: &'static [&'static str] = &["per-millisecond"];
-    const SCENARIOS: &'static [ScenarioSpec] = scenarios::ENTRIES;
     const OPERATIONS: &'static [CustomFault] = operations::OPERATIONS;
-    const SANDBOXES: &'static [Sandbox] = scenarios::SANDBOXES;
-    const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
 
     fn is_checked(settings: &Settings, property: &Property) -> bool {
         match property.id {

@@ -54,8 +54,6 @@ use settings::{BALANCER, SERVER_NAMES, SERVERS_MAX, STANDBY_MAX, STORE, Settings
 /// The web session protocol.
 pub struct WebSession;
 
-faultline_protocol::scenarios!(WebSession, "web_session");
-
 fn is_server(node: NodeId, topology: &Topology) -> bool {
     topology.name(node).starts_with('s')
 }
@@ -165,10 +163,7 @@ impl Definition for WebSession {
     const TERMS: &'static [Term] = words::TERMS;
     const SERVICE_PROPERTIES: &'static [&'static str] = &["stays-logged-in", "every-request-answered"];
     const KEY_TIMEOUTS: &'static [&'static str] = &["time-out", "store-wait"];
-    const SCENARIOS: &'static [ScenarioSpec] = scenarios::ENTRIES;
-    const SANDBOXES: &'static [Sandbox] = scenarios::SANDBOXES;
     const TIMEOUT_TIMERS: &'static [&'static str] = &["no-store"];
-    const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
 
     fn conflict(settings: &Settings) -> Option<Text> {
         settings.conflict()

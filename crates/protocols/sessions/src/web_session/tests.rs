@@ -10,7 +10,7 @@ use faultline_scenario::link::Link;
 use faultline_scenario::run::Run;
 use faultline_testkit::measured;
 
-static ONLY: &[&dyn Protocol] = &[&WebSession];
+static ONLY: &[&dyn Protocol] = &[faultline_testkit::stocked::<WebSession>()];
 
 fn run(link: &str) -> Run {
     let link = Link::read(&format!("1/{link}"), Catalogue(ONLY)).unwrap_or_else(|bad| panic!("{}", bad.sentence()));

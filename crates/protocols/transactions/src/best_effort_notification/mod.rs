@@ -55,8 +55,6 @@ use settings::{BROKER, NOTIFIER, RECEIVER_NODE, SENDER_NODE, Settings};
 /// The best-effort notification protocol.
 pub struct BestEffortNotification;
 
-faultline_protocol::scenarios!(BestEffortNotification, "best_effort_notification");
-
 type Broker = Server<Message, Event>;
 
 static CUSTOM_FAULTS: &[CustomFault] = &[
@@ -89,10 +87,7 @@ impl Definition for BestEffortNotification {
     const TERMS: &'static [Term] = words::TERMS;
     const SERVICE_PROPERTIES: &'static [&'static str] =
         &["keeps-to-its-schedule", "told-or-given-up", "every-order-is-answered"];
-    const SCENARIOS: &'static [ScenarioSpec] = scenarios::ENTRIES;
-    const SANDBOXES: &'static [Sandbox] = scenarios::SANDBOXES;
     const TIMEOUT_TIMERS: &'static [&'static str] = &["no-answer", "answer"];
-    const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
 
     fn conflict(settings: &Settings) -> Option<Text> {
         settings.conflict()

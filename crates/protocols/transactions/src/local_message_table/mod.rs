@@ -57,8 +57,6 @@ use settings::{SENDER_NODE, Settings};
 /// The transactional outbox protocol.
 pub struct LocalMessageTable;
 
-faultline_protocol::scenarios!(LocalMessageTable, "local_message_table");
-
 type Broker = Server<Message, Event>;
 type Payments = Receiver<Message>;
 
@@ -78,10 +76,7 @@ impl Definition for LocalMessageTable {
     const PROPERTIES: &'static [Property] = &properties::PROPERTIES;
     const TERMS: &'static [Term] = words::TERMS;
     const SERVICE_PROPERTIES: &'static [&'static str] = &["the-table-empties", "every-order-is-answered"];
-    const SCENARIOS: &'static [ScenarioSpec] = scenarios::ENTRIES;
-    const SANDBOXES: &'static [Sandbox] = scenarios::SANDBOXES;
     const TIMEOUT_TIMERS: &'static [&'static str] = &["answer"];
-    const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
 
     fn conflict(settings: &Settings) -> Option<Text> {
         settings.conflict()

@@ -7,7 +7,7 @@ use faultline_protocol::prelude::*;
 use faultline_scenario::run::Run;
 use proptest::prelude::*;
 
-static ONLY: &[&dyn Protocol] = &[&LocalMessageTable];
+static ONLY: &[&dyn Protocol] = &[faultline_testkit::stocked::<LocalMessageTable>()];
 
 fn run(parameters: &[(&str, &str)], faults: &[&str], until: Span) -> Run {
     Run::of(trial::scenario_with(ONLY[0], parameters, faults, until))

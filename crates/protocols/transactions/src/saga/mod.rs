@@ -55,8 +55,6 @@ use store::{Event, Store};
 /// The saga protocol.
 pub struct Saga;
 
-faultline_protocol::scenarios!(Saga, "saga");
-
 static CUSTOM_FAULTS: &[CustomFault] = &[
     CustomFault {
         key: "fail-compensation",
@@ -105,10 +103,7 @@ impl Definition for Saga {
     const PROPERTIES: &'static [Property] = &properties::PROPERTIES;
     const TERMS: &'static [Term] = words::TERMS;
     const SERVICE_PROPERTIES: &'static [&'static str] = &["every-order-is-answered"];
-    const SCENARIOS: &'static [ScenarioSpec] = scenarios::ENTRIES;
-    const SANDBOXES: &'static [Sandbox] = scenarios::SANDBOXES;
     const TIMEOUT_TIMERS: &'static [&'static str] = &["answer", "global"];
-    const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
 
     fn conflict(settings: &Settings) -> Option<Text> {
         settings.conflict()

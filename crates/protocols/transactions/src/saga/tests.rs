@@ -10,7 +10,7 @@ use faultline_scenario::run::Run;
 use faultline_sim::trace::Ending;
 use proptest::prelude::*;
 
-static ONLY: &[&dyn Protocol] = &[&Saga];
+static ONLY: &[&dyn Protocol] = &[faultline_testkit::stocked::<Saga>()];
 
 fn run(parameters: &[(&str, &str)], faults: &[&str]) -> Run {
     trial::seeded(ONLY[0], 1, parameters, faults, Span::seconds(120))

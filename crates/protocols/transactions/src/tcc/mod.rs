@@ -57,8 +57,6 @@ use table::Table;
 /// The TCC protocol.
 pub struct TryConfirmCancel;
 
-faultline_protocol::scenarios!(TryConfirmCancel, "tcc");
-
 static PROPERTY_LIST: [Property; 10] = [
     eventual::no_effect_twice::<TryConfirmCancel>(),
     eventual::no_late_effect::<TryConfirmCancel>(),
@@ -109,10 +107,7 @@ impl Definition for TryConfirmCancel {
     const PROPERTIES: &'static [Property] = &PROPERTY_LIST;
     const TERMS: &'static [Term] = words::TERMS;
     const SERVICE_PROPERTIES: &'static [&'static str] = &["nothing-stays-reserved", "every-order-is-answered"];
-    const SCENARIOS: &'static [ScenarioSpec] = scenarios::ENTRIES;
-    const SANDBOXES: &'static [Sandbox] = scenarios::SANDBOXES;
     const TIMEOUT_TIMERS: &'static [&'static str] = &["call", "global"];
-    const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
 
     fn conflict(settings: &Settings) -> Option<Text> {
         settings.conflict()

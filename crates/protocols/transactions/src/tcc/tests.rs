@@ -15,7 +15,7 @@ use faultline_sim::recorder::Silent;
 use faultline_sim::trace::Ending;
 use proptest::prelude::*;
 
-static ONLY: &[&dyn Protocol] = &[&TryConfirmCancel];
+static ONLY: &[&dyn Protocol] = &[faultline_testkit::stocked::<TryConfirmCancel>()];
 
 fn run(parameters: &[(&str, &str)], faults: &[&str]) -> Run {
     trial::seeded(ONLY[0], 1, parameters, faults, Span::seconds(120))

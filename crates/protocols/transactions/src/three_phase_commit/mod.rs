@@ -66,8 +66,6 @@ use settings::Settings;
 /// The three-phase commit protocol.
 pub struct ThreePhaseCommit;
 
-faultline_protocol::scenarios!(ThreePhaseCommit, "three_phase_commit");
-
 impl Definition for ThreePhaseCommit {
     type Settings = Settings;
     const ID: &'static str = "3pc";
@@ -82,10 +80,7 @@ impl Definition for ThreePhaseCommit {
     const TERMS: &'static [Term] = words::TERMS;
     const SERVICE_PROPERTIES: &'static [&'static str] =
         &["abort-has-a-reason", "nobody-stays-in-doubt", "every-order-is-answered"];
-    const SCENARIOS: &'static [ScenarioSpec] = scenarios::ENTRIES;
-    const SANDBOXES: &'static [Sandbox] = scenarios::SANDBOXES;
     const TIMEOUT_TIMERS: &'static [&'static str] = &["votes", "acks", "patience", "answers", "answer"];
-    const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
 
     fn conflict(settings: &Settings) -> Option<Text> {
         settings.conflict()

@@ -55,8 +55,6 @@ use store::Store;
 /// RocketMQ's transactional message protocol.
 pub struct TransactionalMessage;
 
-faultline_protocol::scenarios!(TransactionalMessage, "transactional_message");
-
 type Broker = Server<Message, Event>;
 type Payments = Receiver<Message>;
 
@@ -75,10 +73,7 @@ impl Definition for TransactionalMessage {
     const PROPERTIES: &'static [Property] = &properties::PROPERTIES;
     const TERMS: &'static [Term] = words::TERMS;
     const SERVICE_PROPERTIES: &'static [&'static str] = &["every-message-is-settled", "every-order-is-answered"];
-    const SCENARIOS: &'static [ScenarioSpec] = scenarios::ENTRIES;
-    const SANDBOXES: &'static [Sandbox] = scenarios::SANDBOXES;
     const TIMEOUT_TIMERS: &'static [&'static str] = &["send-timeout", "answer"];
-    const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
 
     fn conflict(settings: &Settings) -> Option<Text> {
         settings.conflict()

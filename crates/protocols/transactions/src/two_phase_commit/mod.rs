@@ -56,8 +56,6 @@ use settings::Settings;
 /// The two-phase commit protocol.
 pub struct TwoPhaseCommit;
 
-faultline_protocol::scenarios!(TwoPhaseCommit, "two_phase_commit");
-
 static PROPERTY_LIST: [Property; PROPERTIES] = atomic_commitment::properties::<TwoPhaseCommit>();
 
 /// A heuristic decision: an operator ends a prepared transaction without the coordinator.
@@ -102,10 +100,7 @@ impl Definition for TwoPhaseCommit {
     const TERMS: &'static [Term] = words::TERMS;
     const SERVICE_PROPERTIES: &'static [&'static str] =
         &["abort-has-a-reason", "nobody-stays-in-doubt", "every-order-is-answered"];
-    const SCENARIOS: &'static [ScenarioSpec] = scenarios::ENTRIES;
-    const SANDBOXES: &'static [Sandbox] = scenarios::SANDBOXES;
     const TIMEOUT_TIMERS: &'static [&'static str] = &["votes", "answer"];
-    const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
 
     fn conflict(settings: &Settings) -> Option<Text> {
         settings.conflict()

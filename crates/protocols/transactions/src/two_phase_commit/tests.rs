@@ -15,7 +15,7 @@ use faultline_sim::recorder::Silent;
 use faultline_sim::trace::Ending;
 use proptest::prelude::*;
 
-static ONLY: &[&dyn Protocol] = &[&TwoPhaseCommit];
+static ONLY: &[&dyn Protocol] = &[faultline_testkit::stocked::<TwoPhaseCommit>()];
 
 fn run(parameters: &[(&str, &str)], faults: &[&str]) -> Run {
     support::seeded(ONLY[0], 1, parameters, faults, Span::seconds(120))

@@ -4,10 +4,12 @@ use super::super::LoadBalancer;
 use super::*;
 use faultline_scenario::catalogue::Listed;
 use faultline_scenario::run::Run;
+use faultline_testkit::stocked;
 
 fn run(id: &str) -> Run {
-    let scenario_spec = LoadBalancer.scenarios().iter().find(|scenario_spec| scenario_spec.id == id).unwrap();
-    Run::of(Listed { protocol: &LoadBalancer, scenario_spec }.scenario())
+    let scenario_spec =
+        stocked::<LoadBalancer>().scenarios().iter().find(|scenario_spec| scenario_spec.id == id).unwrap();
+    Run::of(Listed { protocol: stocked::<LoadBalancer>(), scenario_spec }.scenario())
 }
 
 fn chart(run: &Run, id: &str) -> Chart {
@@ -22,7 +24,7 @@ fn last(chart: &Chart, series: usize) -> Option<u64> {
 #[test]
 fn in_flight_and_queue_charts_match_the_panel() {
     let mut compared = 0;
-    for entry in LoadBalancer.scenarios() {
+    for entry in stocked::<LoadBalancer>().scenarios() {
         let run = run(entry.id);
         // With this mistake the panel shows the balancer's wrong count, and the chart the true one.
         if run.scenario.values.choice("mistake") == "never-uncounts" || run.len() > 2_000 {

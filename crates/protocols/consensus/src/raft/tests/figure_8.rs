@@ -1,10 +1,12 @@
 //! Tests that the Figure 8 scenario passes through the paper's states (`raft_figure8.json`).
 
 use super::super::message::Message;
-use super::super::scenarios::ENTRIES;
+use crate::raft::Raft;
 use crate::tests::scenario;
 use faultline_protocol::prelude::*;
+use faultline_protocol::scenario::SuggestedChange;
 use faultline_scenario::run::{Run, Scene};
+use faultline_testkit::stocked;
 use serde_json::Value as Json;
 
 fn server_of(name: &Json) -> NodeId {
@@ -57,7 +59,7 @@ fn an_entry_on_a_majority_is_overwritten() {
 
 #[test]
 fn a_current_term_entry_also_commits_the_older_one() {
-    let entry = ENTRIES.iter().find(|entry| entry.id == "raft-figure-8").expect("the scenario");
+    let entry = stocked::<Raft>().scenarios().iter().find(|entry| entry.id == "raft-figure-8").expect("the scenario");
     let instead = entry.suggestions.iter().find_map(|suggestion| match suggestion.change {
         SuggestedChange::Instead(faults) => Some(faults.join("&")),
         _ => None,

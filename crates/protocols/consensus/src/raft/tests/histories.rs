@@ -1,13 +1,14 @@
 //! Tests of the client history panel.
 
 use super::super::properties::LINEARIZABLE;
-use super::super::scenarios::ENTRIES;
 use super::*;
+use crate::raft::Raft;
 use crate::tests::scenario;
 use faultline_check::Verdict;
 use faultline_protocol::ShownBy;
 use faultline_scenario::run::Run;
 use faultline_sim::trace::EventIndex;
+use faultline_testkit::stocked;
 
 fn run(id: &str) -> Run {
     Run::of(scenario(&format!("1/{id}")))
@@ -58,7 +59,7 @@ fn a_correct_run_has_a_linearization() {
 fn scenarios_about_linearizability_show_the_history() {
     let has_history = |id: &str| history(&run(id), 0).is_some();
     assert!(!has_history("raft-figure-8"), "it has no client requests");
-    for entry in ENTRIES.iter().filter(|entry| entry.about == LINEARIZABLE.id) {
+    for entry in stocked::<Raft>().scenarios().iter().filter(|entry| entry.about == LINEARIZABLE.id) {
         assert!(has_history(entry.id), "{}", entry.id);
         assert_eq!(Protocol::shown_by(&super::super::Raft, entry.about), ShownBy::History);
     }
@@ -67,7 +68,7 @@ fn scenarios_about_linearizability_show_the_history() {
 /// The panel uses the general checker and the property a specialized monitor, so this cross-checks the two.
 #[test]
 fn the_history_and_the_property_fail_at_the_same_event() {
-    for entry in ENTRIES {
+    for entry in stocked::<Raft>().scenarios() {
         let run = run(entry.id);
         let last = run.len() - 1;
         let Some(history) = history(&run, last) else { continue };

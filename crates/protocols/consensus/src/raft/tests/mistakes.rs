@@ -5,14 +5,16 @@ use super::super::properties::{
     ANSWERED, ELECTION_PROGRESS, ELECTION_SAFETY, LEADER_COMPLETENESS, LEASE_REVOCATION, LINEARIZABLE,
     REPLICATION_PROGRESS, STATE_MACHINE_SAFETY,
 };
-use super::super::scenarios::ENTRIES;
 use super::cluster::{Cluster, Read};
 use super::number;
+use crate::raft::Raft;
 use crate::tests::scenario;
 use faultline_check::Verdict;
 use faultline_protocol::prelude::*;
+use faultline_protocol::scenario::{ScenarioSpec, SuggestedChange};
 use faultline_scenario::run::Run;
 use faultline_sim::sorted::SortedMap;
+use faultline_testkit::stocked;
 use faultline_testkit::table;
 use proptest::prelude::*;
 use serde_json::Value as Json;
@@ -65,7 +67,8 @@ fn the_first_scenario_of_a_mistake_has_the_fewest_servers_that_show_it() {
             }
             None => entry.faults.iter().any(|fault| fault.ends_with(":forget")),
         };
-        let entry = ENTRIES.iter().find(shows).unwrap_or_else(|| panic!("no scenario shows {mistake}"));
+        let entry =
+            stocked::<Raft>().scenarios().iter().find(shows).unwrap_or_else(|| panic!("no scenario shows {mistake}"));
         let run = Run::of(scenario(&format!("1/{}", entry.id)));
         assert_eq!(
             run.topology.nodes.iter().filter(|node| node.name.starts_with('s')).count() as u32,
@@ -79,7 +82,7 @@ fn the_first_scenario_of_a_mistake_has_the_fewest_servers_that_show_it() {
 fn liveness_mistakes_stall_the_cluster_until_they_are_fixed() {
     let is_stuck = |entry: &&ScenarioSpec| entry.id.starts_with("raft-mistake-") && entry.about == ANSWERED.id;
     let mut count = 0;
-    for entry in ENTRIES.iter().filter(is_stuck) {
+    for entry in stocked::<Raft>().scenarios().iter().filter(is_stuck) {
         let SuggestedChange::Parameter(key, value) = entry.suggestions[0].change else {
             panic!("{} suggests no fix", entry.id)
         };

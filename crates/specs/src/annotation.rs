@@ -1,8 +1,9 @@
-//! A figure: how to draw a run. A scenario's is generated from `annotations.toml`, and a user's is part of the link.
+//! A figure: how to draw a run. A scenario's is read from `annotations.toml`, and a user's is part of the link.
 //!
 //! It chooses and explains. The arrows, the nodes' state and the verdicts always come from the run.
 
 use faultline_text::Text;
+use serde::{Deserialize, Serialize};
 use std::borrow::Cow;
 
 /// The figures of a protocol's scenarios, by scenario ID.
@@ -14,14 +15,10 @@ pub type Name = Cow<'static, str>;
 pub type Names = Cow<'static, [Name]>;
 
 /// Plain data that says how to draw a run. Of two annotations that disagree, the later one wins.
-#[derive(Clone, Debug, Default, PartialEq)]
-pub struct Figure(Cow<'static, [Annotation]>);
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct Figure(Vec<Annotation>);
 
 impl Figure {
-    pub const fn from_static(annotations: &'static [Annotation]) -> Figure {
-        Figure(Cow::Borrowed(annotations))
-    }
-
     pub fn annotations(&self) -> &[Annotation] {
         &self.0
     }
@@ -33,7 +30,7 @@ impl FromIterator<Annotation> for Figure {
     }
 }
 
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub enum Annotation {
     /// The rows to show besides the faults and the violation.
@@ -81,7 +78,7 @@ pub enum Annotation {
 }
 
 /// What a figure can do without.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub enum Extra {
     Times,
@@ -113,7 +110,7 @@ impl Extra {
 }
 
 /// What answers a scenario's question.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub enum Show {
     Steps,

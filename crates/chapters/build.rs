@@ -1,3 +1,0 @@
-fn main() {
-    faultline_content::build_chapters();
-}
