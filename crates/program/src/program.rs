@@ -67,20 +67,17 @@ pub fn compile(source: &str, is_reserved: fn(&str) -> bool) -> Result<&'static d
     Ok(register(&mut programs, Origin::User(Compiled::new(source, None, is_reserved)?, None)))
 }
 
-/// All errors that show before a run. The page's chunks assume that only this crate calls the compiler.
-#[inline(never)]
+/// All errors that show before a run.
 pub fn errors(source: &str) -> Vec<Error> {
     faultline_lang::errors(source)
 }
 
 /// The lines whose meaning has changed since this version of the language, each with its notice.
-#[inline(never)]
 pub fn changed_lines(source: &str, version: u16) -> Vec<(u16, Text)> {
     faultline_lang::changed_lines(source, version)
 }
 
 /// The source in today's language, if it was written for this version and its upgrade is mechanical.
-#[inline(never)]
 pub fn upgraded(source: &str, version: u16) -> Option<String> {
     faultline_lang::upgraded(source, version)
 }

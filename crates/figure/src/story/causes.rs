@@ -10,7 +10,6 @@ use faultline_sim::trace::{EventIndex, StepKind};
 
 /// Narrows a failed run's story to the causes of its failure: other events are no key steps, and their messages are routine.
 /// Returns the decisive event, which for a liveness property is the last one that changes anything.
-#[inline(never)]
 pub(super) fn focus(run: &ShownRun, observation: &mut Observation, mut decisive: EventIndex) -> EventIndex {
     let Some(asked) = run.failed() else { return decisive };
     if asked.property.kind == PropertyKind::Eventually {

@@ -17,7 +17,6 @@ const COMPARED_EVENTS_MAX: EventIndex = 1_500;
 /// How many network latencies a fix may shift an event by, with extra round trips or disk writes.
 const SHIFT_LATENCIES_MAX: u64 = 8;
 
-#[inline(never)]
 pub(super) fn event(run: &ShownRun) -> Option<EventIndex> {
     declared(run).or_else(|| Comparison::with_unfixed(run)?.fix())
 }

@@ -39,9 +39,6 @@ fn in_declaration((text, at): Literal<'_>) -> impl Iterator<Item = Literal<'_>> 
 }
 
 /// The columns that these expressions name, and the names that need no row to have them.
-///
-/// Not inlined, so that a program without a database does not load this code.
-#[inline(never)]
 pub fn columns<'a>(all: &[&'a Expression]) -> (Vec<Literal<'a>>, Vec<&'a str>) {
     let mut columns = Vec::new();
     let mut known = vec![Column::KEY, Column::VALUE, OR];

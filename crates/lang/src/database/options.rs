@@ -18,7 +18,6 @@ pub struct Dialect {
 }
 
 /// Whether a keyword argument declares a table. Any dict does, except one of strings named `foreign_keys`.
-#[inline(never)]
 pub fn is_table(heap: &Heap, name: &str, value: Value) -> bool {
     let items = heap.contents(value);
     let is_option = name == "foreign_keys" && !items.is_empty() && items.iter().all(|it| matches!(it, Value::Str(_)));
@@ -31,8 +30,6 @@ pub(super) fn strings(heap: &Heap, value: Option<Value>) -> Outcome<Vec<String>>
     items.iter().map(|text| heap.owned(*text)).collect()
 }
 
-/// Not inlined, so that a program without a database does not load this code.
-#[inline(never)]
 pub fn schema(
     module: &Module,
     heap: &Heap,
@@ -66,7 +63,6 @@ pub fn schema(
     Ok(Arc::new(keys.schema))
 }
 
-#[inline(never)]
 pub fn dialect(module: &Module, heap: &Heap, engine: Engine, options: &[(Symbol, Value)]) -> Outcome<Dialect> {
     let counts_changed_rows = match option(module, options, "found_rows") {
         None => None,

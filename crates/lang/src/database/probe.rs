@@ -61,8 +61,6 @@ pub(super) fn excuse(statement: &Statement) -> Option<Text> {
     Some(Feature::Operator.message(&name.to_string()))
 }
 
-/// Not inlined, so that a program without a database does not load this code.
-#[inline(never)]
 pub fn warnings(probe: &StatementProbe) -> Vec<Error> {
     let suspects = probe.0.lock().unwrap_or_else(PoisonError::into_inner);
     let warn = |((line, feature, subject), _): &(Suspect, bool)| {

@@ -79,7 +79,6 @@ pub(super) fn has_operator(column: &str) -> bool {
 }
 
 /// The warning for a column that no row has, if its name is SQL.
-#[inline(never)]
 pub fn column(name: &str) -> Option<Text> {
     has_operator(name).then(|| Feature::Operator.message(name))
 }
@@ -89,7 +88,6 @@ fn is_option(name: &str) -> bool {
 }
 
 /// The error for a keyword of `Database(…)` that is neither an option nor a dict.
-#[inline(never)]
 pub fn option(name: &str, kind: Option<Kind>) -> Text {
     if kind.is_some() && !is_option(name) {
         return say!(
@@ -104,7 +102,6 @@ pub fn option(name: &str, kind: Option<Kind>) -> Text {
 }
 
 /// Warns of the tables that nothing uses, and that are meant as options. `all` has the program's expressions.
-#[inline(never)]
 pub fn check_tables(arguments: &[Argument], all: &[&Expression], warnings: &mut Vec<Error>) {
     let is_declared = |name: &str| crate::syntax::walk::keyword(arguments, name).is_some();
     let names_table = |it: &&Expression| matches!(&it.form, Form::Str(text) if text.split_once(['.', '(']).is_some_and(|(table, _)| is_declared(table)));
@@ -130,13 +127,11 @@ pub fn check_tables(arguments: &[Argument], all: &[&Expression], warnings: &mut 
 }
 
 /// Whether a receiver of unknown type is named like a transaction or a database.
-#[inline(never)]
 pub fn is_handle(receiver: &Expression) -> bool {
     matches!(&receiver.form, Form::Name(name) | Form::Attribute(_, name) if is_among(HANDLES, name))
 }
 
 /// What to write instead of a method that is not in this list.
-#[inline(never)]
 pub fn method(list: &str) -> Text {
     say!(
         "Its methods are {list}. Raw SQL, joins and table locks are not available in a program: compute on the result of scan(), or lock a row with get(…, for_update=True)",
@@ -145,7 +140,6 @@ pub fn method(list: &str) -> Text {
 }
 
 /// The error for a keyword that a function does not have, if that is a method of `database`.
-#[inline(never)]
 pub fn clause(module: &Module, database: &Class, function: u16, keywords: &[Symbol]) -> Option<Text> {
     let (method, _) = database.methods.iter().find(|(_, own)| *own == function)?;
     let parameters = module.functions[usize::from(function)].parameters.iter().skip(1);

@@ -53,90 +53,82 @@ pub(super) enum Input<'a> {
     },
 }
 
-/// Code is split by module, and a method counts for that of its type. This function keeps the rest out of the download of a
-/// program without a database.
-#[inline(never)]
 pub(super) fn serve(turn: &mut Turn, machine: &mut Machine, input: Input) -> Result<()> {
-    turn.serve_database(machine, input)
+    let mut database = match (&turn.process.server, &turn.system.nodes[usize::from(turn.process.me)].schema) {
+        (Some(server), _) => server.database.clone(),
+        (None, Some(schema)) => {
+            let tables = turn.system.rows(&machine.heap, turn.process.me, &turn.fields);
+            Database::new(schema.clone(), &tables.map_err(between_tasks(machine))?)
+        }
+        (None, None) => return Ok(()),
+    };
+
+    let mut preemptions = turn.process.server.as_ref().map_or(Vec::new(), |server| server.preemptions.clone());
+    let mut held: Vec<Session> = turn.process.tasks.iter().filter_map(Task::preempted).collect();
+    let is_stepped = !preemptions.is_empty() || !held.is_empty();
+    database.set_stepped(is_stepped);
+    database.guesses = machine.heap.guesses.as_ref().map(Cell::get);
+
+    let mut effects = Effects::default();
+    match input {
+        Input::Start => {}
+        Input::Request { method, arguments, from, call, line } => {
+            turn.spawn(&machine.heap, method, Vec::new(), Some(from), call).map_err(between_tasks(machine))?;
+            turn.current = turn.process.tasks.len() - 1;
+            let accepted = turn.accept(&mut machine.heap, &mut database, arguments, line, &mut effects);
+            database.guesses = machine.heap.guesses.as_ref().map(Cell::get);
+            match accepted {
+                // A client does not wait for its `BEGIN`, so holding that would fail its first statement.
+                Ok(Some((session, statement))) if is_stepped && !matches!(statement, Statement::Begin(_)) => {
+                    database.submit(session, statement)
+                }
+                Ok(Some((session, statement))) => database.execute(session, statement, &mut effects),
+                Ok(None) => turn.finish(machine, turn.current, Ok(Value::None))?,
+                Err(exception) => turn.finish(machine, turn.current, Err((exception, Location::default())))?,
+            }
+        }
+        Input::Preempt(preemption) => preemptions.push(preemption),
+        Input::Timer(session, TimerKind::Sleep | TimerKind::Start) => database.advance(session, &mut effects),
+        Input::Timer(session, TimerKind::Timeout) => database.check_deadlock(session, &mut effects),
+        Input::SessionReset { client, index } => {
+            let session = turn.process.pool.sessions_of(&database, client).nth(index.into());
+            if let Some(session) = session {
+                database.close(session, &mut effects);
+            }
+        }
+        Input::Disconnected(client) => {
+            let sessions: Vec<Session> = turn.process.pool.sessions_of(&database, client).collect();
+            for session in sessions {
+                database.close(session, &mut effects);
+            }
+        }
+    }
+
+    // A new transaction can take over the session of one that has just been closed.
+    held.retain(|session| !effects.events.contains(&Event::Closed(*session)));
+    let preempted = preemption::run(&mut database, &mut preemptions, held, &mut effects);
+    machine.heap.guesses = database.guesses.take().map(Cell::new);
+    note_id_order(&machine.heap, &database, &effects.events);
+
+    for change in std::mem::take(&mut effects.changes) {
+        turn.store(&mut machine.heap, change).map_err(between_tasks(machine))?;
+    }
+    turn.respond(machine, &database, &effects.events)?;
+    turn.hold(&preempted).map_err(between_tasks(machine))?;
+
+    let mut encoding = database.encoding();
+    for Preemption { step, micros } in &preemptions {
+        encoding.bytes.extend(step.to_le_bytes().into_iter().chain(micros.to_le_bytes()));
+    }
+    check_size(&machine.heap, &encoding).map_err(between_tasks(machine))?;
+    // Nothing tells whether a condition or an index has compared a time with a duration, which counts from the start.
+    turn.process.has_used_epoch |= turn.system.module.reads_clock && encoding.has_durations;
+    turn.process.server = Some(Arc::new(Server { database, encoding, preemptions }));
+    turn.report.statements = effects;
+    Ok(())
 }
 
 impl Turn<'_> {
-    #[inline(always)]
-    fn serve_database(&mut self, machine: &mut Machine, input: Input) -> Result<()> {
-        let mut database = match (&self.process.server, &self.system.nodes[usize::from(self.process.me)].schema) {
-            (Some(server), _) => server.database.clone(),
-            (None, Some(schema)) => {
-                let tables = self.system.rows(&machine.heap, self.process.me, &self.fields);
-                Database::new(schema.clone(), &tables.map_err(between_tasks(machine))?)
-            }
-            (None, None) => return Ok(()),
-        };
-
-        let mut preemptions = self.process.server.as_ref().map_or(Vec::new(), |server| server.preemptions.clone());
-        let mut held: Vec<Session> = self.process.tasks.iter().filter_map(Task::preempted).collect();
-        let is_stepped = !preemptions.is_empty() || !held.is_empty();
-        database.set_stepped(is_stepped);
-        database.guesses = machine.heap.guesses.as_ref().map(Cell::get);
-
-        let mut effects = Effects::default();
-        match input {
-            Input::Start => {}
-            Input::Request { method, arguments, from, call, line } => {
-                self.spawn(&machine.heap, method, Vec::new(), Some(from), call).map_err(between_tasks(machine))?;
-                self.current = self.process.tasks.len() - 1;
-                let accepted = self.accept(&mut machine.heap, &mut database, arguments, line, &mut effects);
-                database.guesses = machine.heap.guesses.as_ref().map(Cell::get);
-                match accepted {
-                    // A client does not wait for its `BEGIN`, so holding that would fail its first statement.
-                    Ok(Some((session, statement))) if is_stepped && !matches!(statement, Statement::Begin(_)) => {
-                        database.submit(session, statement)
-                    }
-                    Ok(Some((session, statement))) => database.execute(session, statement, &mut effects),
-                    Ok(None) => self.finish(machine, self.current, Ok(Value::None))?,
-                    Err(exception) => self.finish(machine, self.current, Err((exception, Location::default())))?,
-                }
-            }
-            Input::Preempt(preemption) => preemptions.push(preemption),
-            Input::Timer(session, TimerKind::Sleep | TimerKind::Start) => database.advance(session, &mut effects),
-            Input::Timer(session, TimerKind::Timeout) => database.check_deadlock(session, &mut effects),
-            Input::SessionReset { client, index } => {
-                let session = self.process.pool.sessions_of(&database, client).nth(index.into());
-                if let Some(session) = session {
-                    database.close(session, &mut effects);
-                }
-            }
-            Input::Disconnected(client) => {
-                let sessions: Vec<Session> = self.process.pool.sessions_of(&database, client).collect();
-                for session in sessions {
-                    database.close(session, &mut effects);
-                }
-            }
-        }
-
-        // A new transaction can take over the session of one that has just been closed.
-        held.retain(|session| !effects.events.contains(&Event::Closed(*session)));
-        let preempted = preemption::run(&mut database, &mut preemptions, held, &mut effects);
-        machine.heap.guesses = database.guesses.take().map(Cell::new);
-        note_id_order(&machine.heap, &database, &effects.events);
-
-        for change in std::mem::take(&mut effects.changes) {
-            self.store(&mut machine.heap, change).map_err(between_tasks(machine))?;
-        }
-        self.respond(machine, &database, &effects.events)?;
-        self.hold(&preempted).map_err(between_tasks(machine))?;
-
-        let mut encoding = database.encoding();
-        for Preemption { step, micros } in &preemptions {
-            encoding.bytes.extend(step.to_le_bytes().into_iter().chain(micros.to_le_bytes()));
-        }
-        check_size(&machine.heap, &encoding).map_err(between_tasks(machine))?;
-        // Nothing tells whether a condition or an index has compared a time with a duration, which counts from the start.
-        self.process.has_used_epoch |= self.system.module.reads_clock && encoding.has_durations;
-        self.process.server = Some(Arc::new(Server { database, encoding, preemptions }));
-        self.report.statements = effects;
-        Ok(())
-    }
-
     /// Starts the timer that ends each preemption.
     fn hold(&mut self, preempted: &[(Session, u64)]) -> Outcome<()> {
         for (session, micros) in preempted {

@@ -69,14 +69,12 @@ impl Tracer {
     }
 
     #[cold]
-    #[inline(never)]
     pub fn resume(&self, slot: u8, is_new: bool) {
         self.state().records.push(Record::Task { slot, is_new });
     }
 
     /// `top` is the top of the operand stack.
     #[cold]
-    #[inline(never)]
     pub fn record(&self, heap: &Heap, site: Site, frame: usize, top: Option<&mut Value>) {
         let state = &mut *self.state();
         state.values += 1;

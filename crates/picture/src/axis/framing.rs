@@ -20,7 +20,6 @@ const SQUEEZE_FOR_FAULTS: f64 = 0.3;
 impl Axis {
     /// This axis with every fault before the decisive event at `from_px` or later. `None` if they are there already, if the run
     /// does not fail, or if there are too many of them.
-    #[inline(never)]
     pub(crate) fn framing(&self, run: &ShownRun, from_px: f64) -> Option<Axis> {
         let story = run.story();
         let note = story.note.as_ref()?;

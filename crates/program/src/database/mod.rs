@@ -21,7 +21,6 @@ const SHORT_MAX: usize = 16;
 const RECORDS_MAX: usize = 120;
 
 /// A request's SQL in full, and then ever shorter.
-#[inline(never)]
 pub(crate) fn wordings(system: &System, message: &Message, to: u8) -> Option<Vec<String>> {
     let schema = system.nodes[usize::from(to)].schema.as_ref()?;
     Some(sql::wordings(schema, &system.statement(message, to)?))
@@ -34,14 +33,12 @@ pub(crate) fn fitting(wordings: &[String], most: usize) -> String {
     statement.split('\'').map(|part| isolated(part.to_owned())).collect::<Vec<_>>().join("'")
 }
 
-#[inline(never)]
 pub(crate) fn request_label(system: &System, message: &Message, to: u8) -> Option<MessageLabel> {
     let wordings = wordings(system, message, to)?;
     Some(MessageLabel::new(literal(fitting(&wordings, LABEL_MAX)), literal(fitting(&wordings, SHORT_MAX))))
 }
 
 /// A response as a server words it, or `None` if it is a row's value.
-#[inline(never)]
 pub(crate) fn response_label(system: &System, message: &Message) -> Option<Text> {
     let value = match &message.body {
         Body::Response { value, .. } => system.observe(value).into_iter().next()?,

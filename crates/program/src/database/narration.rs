@@ -13,7 +13,6 @@ const ROWS_MAX: usize = 48;
 const CLAUSES_MAX: usize = 2;
 
 /// A clause for each wait that begins or ends, and for a deadlock. It follows the database's name.
-#[inline(never)]
 pub(crate) fn locking(node: &ProgramNode, name: &dyn Fn(u8) -> Text) -> Vec<Text> {
     let Some(effects) = node.report.as_ref().map(|report| &report.statements) else { return Vec::new() };
     let victim = effects.deadlock.as_ref().map(|deadlock| name(client(deadlock.cycle[0])));
@@ -50,7 +49,6 @@ fn lasting(events: &[Event]) -> impl Iterator<Item = &Event> {
 }
 
 /// A sentence about the statements of the node's latest event.
-#[inline(never)]
 pub(crate) fn sentence(node: &ProgramNode, name: &dyn Fn(u8) -> Text) -> Option<Text> {
     let events = &node.report.as_ref()?.statements.events;
     let schema = node.process.database()?.schema();

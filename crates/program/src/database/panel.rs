@@ -14,7 +14,6 @@ const RECORDS_MAX: usize = 64;
 const TEXT_MAX: usize = 40;
 
 /// The first database that is busy, or else the first. `None` if the program has no transactions, so that nothing waits.
-#[inline(never)]
 pub(crate) fn tables(nodes: &[&ProgramNode]) -> Option<Tables> {
     let system = nodes.first()?.system();
     let clients: Vec<u8> = (0..nodes.len() as u8).filter(|node| system.has_transactions(*node)).collect();
@@ -60,7 +59,6 @@ pub(crate) fn tables(nodes: &[&ProgramNode]) -> Option<Tables> {
 }
 
 /// Gives each client whose statement is blocked a band, unless it has one that says more than a value.
-#[inline(never)]
 pub(crate) fn mark_lock_waits(nodes: &[&ProgramNode], cards: &mut [Card]) {
     let blocked = nodes.iter().filter_map(|node| node.process.database()).flat_map(Database::blocked);
     for node in blocked.map(|session| usize::from(client(session))) {

@@ -6,7 +6,6 @@ use faultline_catalogue::COMPARISONS;
 use faultline_link::parsing::{InputSlice, Read};
 use faultline_text::{Text, say};
 
-#[inline(never)]
 pub(super) fn find(id: InputSlice) -> Read<ComparisonHandle> {
     if let Some(comparison) = COMPARISONS.iter().find(|comparison| comparison.id == id.text()) {
         return Ok(ComparisonHandle(comparison));

@@ -50,8 +50,7 @@ impl Rows {
     }
 }
 
-/// `column` is the width of the cards, if they are beside the flow. Not inlined, so that it is in the chunk `database`.
-#[inline(never)]
+/// `column` is the width of the cards, if they are beside the flow.
 pub(super) fn draw(canvas: &mut Canvas, (area, column): (Area, f64), (tables, room): (&Tables, usize), scene: &Scene) {
     let names = column.max(NAMES_PX);
     engine(canvas, tables, names - MARGIN_PX);
@@ -70,8 +69,7 @@ pub(super) fn draw(canvas: &mut Canvas, (area, column): (Area, f64), (tables, ro
     write_summary(canvas, (tables, &lanes), area);
 }
 
-/// The indexes one below the other, each across the whole width. Returns the height. Not inlined, like [`draw`].
-#[inline(never)]
+/// The indexes one below the other, each across the whole width. Returns the height.
 pub(super) fn draw_large(canvas: &mut Canvas, width: f64, (tables, room): (&Tables, usize), scene: &Scene) -> f64 {
     let Tables { engine, isolation: [level, _], .. } = tables;
     let moment =
