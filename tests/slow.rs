@@ -8,7 +8,6 @@ mod command;
 mod lease;
 #[path = "support/puppet.rs"]
 mod puppet;
-#[cfg(unix)]
 #[path = "support/recording.rs"]
 mod recording;
 #[path = "support/wild.rs"]
@@ -20,3 +19,4 @@ mod engine;
 mod exhaustive;
 mod programs;
 mod searches;
+mod sql;

@@ -2,6 +2,7 @@
 
 mod assumptions;
 mod chapters;
+mod command_examples;
 mod comparisons;
 mod composed;
 mod edits;
@@ -23,6 +24,7 @@ mod panels;
 mod playback;
 mod product_values;
 mod queueing;
+mod redlock;
 mod registry;
 mod replica_cards;
 mod resting;

@@ -1,15 +1,17 @@
-//! The checks that need the whole catalogue. Those of single protocols run in their family's crate.
+//! The checks that need the whole catalogue or many runs. The others run in their family's crate.
 
-use crate::catalogue::KNOWN;
+use crate::catalogue::{KNOWN, runs};
 use faultline_catalogue::CATALOGUE;
 use faultline_figure::ShownRun;
 use faultline_protocol::scenario::SuggestedChange;
-use faultline_protocol::{ParameterKind, Value};
+use faultline_protocol::{Family, ParameterKind, Value};
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::Link;
+use faultline_scenario::program::copy;
+use faultline_scenario::run::Run;
 use faultline_sim::trace::StepKind;
 use faultline_testkit::is_blessing;
-use faultline_testkit::registry::{declarations, golden, timing};
+use faultline_testkit::registry::{declarations, golden, sandboxes, timing, verdicts};
 use faultline_text::Text;
 use std::collections::BTreeMap;
 use std::fs;
@@ -27,6 +29,31 @@ fn parameters_run_at_both_ends_of_their_ranges() {
 #[test]
 fn a_late_crash_gets_the_same_reaction_as_an_early_one() {
     timing::a_late_crash_gets_the_same_reaction_as_an_early_one(KNOWN);
+}
+
+#[test]
+fn each_mistake_causes_its_violation() {
+    verdicts::each_mistake_causes_its_violation(KNOWN);
+}
+
+#[test]
+fn every_sandbox_control_works() {
+    sandboxes::every_sandbox_control_works(KNOWN);
+}
+
+#[test]
+fn a_sandbox_link_replays_random_play() {
+    sandboxes::a_sandbox_link_replays_random_play(KNOWN);
+}
+
+#[test]
+fn a_copy_of_a_catalogue_program_runs_alike_in_the_playground() {
+    let outcome = |run: &Run| (run.digest, run.verdicts.iter().map(|it| it.verdict.word()).collect::<Vec<_>>());
+    for (listed, run) in runs().iter().filter(|(listed, _)| listed.protocol.source().is_some()) {
+        let copied = copy(&run.scenario).expect("a program");
+        assert_eq!(copied.protocol.family(), Family::Own);
+        assert_eq!(outcome(&Run::of(copied)), outcome(run), "{}", listed.scenario_spec.id);
+    }
 }
 
 /// Two protocols with one question means that it does not say which system it is about.

@@ -261,8 +261,8 @@ fn ordinary_sql_in_a_folder_is_no_design() {
 #[test]
 fn a_log_opens_with_binary_values_and_sessions_that_fix_it_pass() {
     let folder = Folder::new("sql-log-fix");
-    let log = include_bytes!("../../crates/sql-parser/tests/verdicts/logs/mysql-8.4-lock-order.log");
-    let schema = include_str!("../../crates/sql-parser/tests/verdicts/logs/lock-order.sql");
+    let log = include_bytes!("../sql/logs/mysql-8.4-lock-order.log");
+    let schema = include_str!("../sql/logs/lock-order.sql");
     let binary = folder.write("error.log", [b"_binary'\xee\x9a'\n", &log[..]].concat());
     assert_eq!(cli(&["explore", &binary]).0, VIOLATED);
 
@@ -281,8 +281,8 @@ fn a_log_opens_with_binary_values_and_sessions_that_fix_it_pass() {
 #[test]
 fn a_deadlock_log_is_a_violation_whether_or_not_it_is_reproduced() {
     let folder = Folder::new("sql-logs");
-    let log = include_str!("../../crates/sql-parser/tests/verdicts/logs/mysql-8.4-gap.log");
-    let schema = include_str!("../../crates/sql-parser/tests/verdicts/logs/gap.sql");
+    let log = include_str!("../sql/logs/mysql-8.4-gap.log");
+    let schema = include_str!("../sql/logs/gap.sql");
 
     for (name, text, is_reproduced) in
         [("status.log", log.to_owned(), false), ("both.sql", [schema, log].concat(), true)]

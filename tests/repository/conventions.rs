@@ -171,14 +171,17 @@ fn chinese_text_has_one_term_for_each_concept() {
 }
 
 #[test]
-fn the_slow_tests_evaluate_every_debug_assertion() {
+fn only_the_tests_evaluate_every_debug_assertion() {
     let manifest = fs::read_to_string(root().join("Cargo.toml")).expect("the manifest");
-    let (_, overrides) = manifest.split_once("[profile.optimised.package]").expect("the profile's overrides");
     for (path, _) in files("crates", &[".rs"]).iter().filter(|(_, text)| text.contains("debug_assert")) {
         let package =
             format!("faultline-{}", path.split('/').skip(1).find(|name| *name != "protocols").expect("a crate"));
-        let enables = |line: &str| line.starts_with(&package) && line.contains("debug-assertions = true");
-        assert!(overrides.lines().any(enables), "{path}: turn on debug assertions for {package} in Cargo.toml");
+        for (profile, setting) in [("dev", "debug-assertions = true"), ("dist", "debug-assertions = false")] {
+            let (_, rest) = manifest.split_once(&format!("[profile.{profile}.package]\n")).expect("its overrides");
+            let mut overrides = rest.lines().take_while(|line| !line.is_empty());
+            let is_set = overrides.any(|line| line.starts_with(&package) && line.contains(setting));
+            assert!(is_set, "{path}: give {package} `{setting}` in the profile `{profile}` of Cargo.toml");
+        }
     }
 }
 

@@ -60,4 +60,4 @@ export const press = (page, name) => page.getByRole("button", { name }).click();
  * A log that a real server wrote, or its schema.
  * @param {string} name
  */
-export const recorded = (name) => readFile(new URL(`../../../crates/sql-parser/tests/verdicts/logs/${name}`, import.meta.url), "utf8");
+export const recorded = (name) => readFile(new URL(`../../sql/logs/${name}`, import.meta.url), "utf8");

@@ -7,7 +7,7 @@ use super::replay::assert_all_replay;
 use faultline_sql::{Budget, Options, check};
 
 fn witness(name: &str) -> String {
-    let path = format!("{}/crates/sql-parser/tests/verdicts/witnesses/{name}.sql", env!("CARGO_MANIFEST_DIR"));
+    let path = format!("{}/tests/sql/witnesses/{name}.sql", env!("CARGO_MANIFEST_DIR"));
     std::fs::read_to_string(&path).unwrap_or_else(|error| panic!("{path}: {error}"))
 }
 

@@ -80,7 +80,7 @@ fn the_quick_tier_has_these_test_programs() {
     let programs = targets.filter(is_built).filter(|target| !is_library(target));
 
     let names: BTreeSet<&str> = programs.map(|target| target["name"].as_str().unwrap()).collect();
-    let expected = "balancing command_line errors linearizable manual memory races reader repository schedules sessions short_searches values verdicts xtask";
+    let expected = "balancing command_line errors linearizable manual memory races reader repository schedules sessions short_searches values xtask";
     assert_eq!(names, expected.split(' ').collect());
 }
 

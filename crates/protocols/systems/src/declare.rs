@@ -32,11 +32,6 @@ macro_rules! programs {
                     assert_eq!($id, stringify!($folder).replace('_', "-"));
                     crate::tests::check_description(PROGRAM, SourceFiles::description::<super::Files>());
                 }
-
-                #[test]
-                fn a_copy_runs_alike_in_the_playground() {
-                    crate::tests::check_copies(PROGRAM);
-                }
             }
         })+
 

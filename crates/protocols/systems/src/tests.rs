@@ -2,7 +2,6 @@
 
 use faultline_program::description::{Description, mismatches};
 use faultline_protocol::{Expected, Family, Protocol, Value};
-use faultline_scenario::program::copy;
 use faultline_testkit::{Catalogue, Run, Scenario, runs};
 
 pub fn check_description(program: &'static [&dyn Protocol], description: &Description) {
@@ -16,15 +15,6 @@ pub fn check_description(program: &'static [&dyn Protocol], description: &Descri
         );
         // This evaluates every card and label.
         assert!(!run.story().bands.is_empty(), "{} has no band", listed.scenario_spec.id);
-    }
-}
-
-pub fn check_copies(program: &'static [&dyn Protocol]) {
-    let outcome = |run: &Run| (run.digest, run.verdicts.iter().map(|it| it.verdict.word()).collect::<Vec<_>>());
-    for (listed, run) in runs(Catalogue(program)) {
-        let copied = copy(&run.scenario).expect("a program");
-        assert_eq!(copied.protocol.family(), Family::Own);
-        assert_eq!(outcome(&Run::of(copied)), outcome(run), "{}", listed.scenario_spec.id);
     }
 }
 

@@ -83,15 +83,17 @@ fn the_default_search_finds_a_race_that_needs_no_fault() {
 }
 
 #[test]
-fn the_default_search_verifies_each_correct_design() {
-    for source in [PAYMENT, DELIVERY, REORDERING] {
+fn the_default_search_verifies_correct_designs() {
+    for source in [PAYMENT, REORDERING] {
         assert_passes(&default_search(source, CORRECT).run(), Verdict::Verified);
     }
 }
 
 #[test]
-fn a_fault_that_never_ends_is_beyond_the_assumptions() {
+fn a_design_is_verified_although_a_fault_that_never_ends_breaks_it() {
     let verdicts = default_search(DELIVERY, CORRECT).run();
+    assert_passes(&verdicts, Verdict::Verified);
+
     let [beyond] = &verdicts.beyond[..] else { panic!("{verdicts:#?}") };
     assert_eq!(beyond.counterexample.property, "delivered");
 }

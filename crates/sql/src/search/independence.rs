@@ -14,7 +14,7 @@
 //!   `ROLLBACK` of its session. If faults are allowed, that session is not reduced at all.
 //! - With `ROLLBACK TO SAVEPOINT` in any session, no session is reduced.
 //!
-//! `crates/sql-parser/tests/verdicts/reduction.rs` compares the verdicts with those of the full search, on random
+//! `tests/sql/reduction.rs` compares the verdicts with those of the full search, on random
 //! sessions.
 
 use crate::run::{Design, State};

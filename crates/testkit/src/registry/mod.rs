@@ -3,7 +3,7 @@
 //!
 //! Each scenario ends in its expected verdicts and matches its golden trace, all text is in both languages, some
 //! scenario violates each safety property, and a deliberate mistake violates its property only while it is switched on.
-//! The two checks that need many runs are in the slow tier (`tests/catalogue/registry.rs`).
+//! The checks that need many runs are in the slow tier (`tests/catalogue/registry.rs`).
 
 pub mod declarations;
 pub mod golden;
@@ -28,9 +28,7 @@ macro_rules! registry_tests {
             declarations::faults_use_canonical_syntax_and_have_descriptions,
             declarations::suggestions_are_valid,
             sandboxes::a_sandbox_starts_small_and_healthy,
-            sandboxes::every_sandbox_control_works,
             sandboxes::every_try_has_its_result,
-            sandboxes::a_sandbox_link_replays_random_play,
             titles::every_question_stands_alone,
             stories::every_scenario_rests_on_its_declared_event,
             stories::every_annotation_is_in_the_picture,
@@ -43,7 +41,6 @@ macro_rules! registry_tests {
             verdicts::headlines_match_verdicts,
             verdicts::every_scenario_fault_applies,
             verdicts::every_safety_property_has_a_counterexample,
-            verdicts::each_mistake_causes_its_violation,
         );
     };
     ($($module:ident::$check:ident,)+) => {

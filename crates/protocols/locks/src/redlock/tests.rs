@@ -2,13 +2,9 @@
 
 use super::round::Round;
 use super::*;
-use crate::components::locking::property;
 use crate::tests::scenario;
-use faultline_check::Verdict;
 use faultline_protocol::prelude::*;
 use faultline_scenario::run::Run;
-use faultline_sim::fault::{Fault, InjectionPoint};
-use faultline_sim::random::draw;
 
 fn settings(parameters: &str) -> Settings {
     Settings::of(&scenario(&format!("1/redlock?{parameters}")).values)
@@ -51,12 +47,6 @@ fn more_than_half_are_a_majority() {
     }
 }
 
-#[track_caller]
-fn holds(run: &Run, property: &str, what: &str) {
-    let result = run.verdicts.iter().find(|result| result.property.id == property).expect("a property");
-    assert_eq!(result.verdict, Verdict::Holds, "{what}: {property}");
-}
-
 /// Without contention, each instance gets an acquire and a release request, and responds to both.
 #[test]
 fn an_acquisition_takes_four_messages_per_instance() {
@@ -65,35 +55,6 @@ fn an_acquisition_takes_four_messages_per_instance() {
             let link = format!("1/redlock?clients=1&masters={masters}&fencing={fencing}");
             let messages = Run::of(scenario(&link)).trace.messages.len();
             assert_eq!(messages, (4 * masters + 2 + more) as usize, "{masters} masters; two are the write");
-        }
-    }
-}
-
-/// The faults are random, and the clocks are accurate.
-#[test]
-fn safety_holds_under_drops_delays_and_minority_crashes() {
-    for seed in 1..=40 {
-        let pick = |purpose, name: u64, count: u64| draw(seed, purpose, &[name]) % count;
-        let mut scenario = scenario(&format!("1/redlock?clients=3&turns=2&work=100ms&seed={seed}"));
-        let plain = Run::of(scenario.clone());
-        scenario.faults = (0..6)
-            .map(|fault| {
-                let message = pick("message", fault, plain.trace.messages.len() as u64) as usize;
-                let message = plain.trace.messages[message].name;
-                match pick("kind", fault, 2) {
-                    0 => Fault::Drop { message },
-                    _ => Fault::Delay { message, by: Span::millis(pick("by", fault, 400)) },
-                }
-            })
-            .collect();
-        let first = pick("master", 0, 5) as u8;
-        for master in [first, (first + 1) % 5] {
-            let at = Instant::from_micros(pick("crash", u64::from(master), 1_000_000));
-            scenario.faults.push(Fault::Crash { node: NodeId(3 + master), injection_point: InjectionPoint::At(at) });
-        }
-        let run = Run::of(scenario);
-        for property in [property::ONE_HOLDER, property::NO_STALE_WRITE, property::OWNER_RELEASES] {
-            holds(&run, property.id, &format!("seed {seed}"));
         }
     }
 }

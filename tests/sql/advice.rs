@@ -1,6 +1,6 @@
 //! The cause of a deadlock, and the changes that the search has confirmed.
 
-use crate::{TABLE, answered, example, file};
+use super::{TABLE, answered, example, file};
 use faultline_sql::answer::Finding;
 use faultline_sql::{EXAMPLES, NO_DEADLOCK, Options, Verdict};
 

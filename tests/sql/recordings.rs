@@ -1,17 +1,14 @@
 //! The model against the schedules in `tests/vectors/sql/`, which were recorded on real servers.
 
-#[path = "../../../../tests/support/recording.rs"]
-mod recording;
-
+use crate::recording::{Recording, Step, describe_lock, describe_success};
 use faultline_database::{Datum, Engine};
 use faultline_sql::answer::Lock;
 use faultline_sql::{Error, Options, Outcome, Runner, StatementReport, Workload};
-use recording::{Recording, Step, describe_lock, describe_success};
 use std::collections::BTreeSet;
 use std::path::Path;
 use std::{env, fs};
 
-const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/vectors/sql");
+const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/vectors/sql");
 
 /// From the least serious.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

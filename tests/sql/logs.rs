@@ -1,12 +1,12 @@
 //! Deadlock logs. Those in `logs/` are from MySQL 5.7.20 and 8.4, MariaDB 10.11, and PostgreSQL 15 and 18, each with the
 //! schema in its name.
 
-use crate::answered;
+use super::answered;
 use faultline_sql::log::Sessions;
 use faultline_sql::{Answer, SOURCE_BYTES_MAX, TEXT_BYTES_MAX, Verdict};
 use std::fs;
 
-const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/verdicts/logs");
+const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/sql/logs");
 
 fn read(file: &str) -> String {
     fs::read_to_string(format!("{FOLDER}/{file}")).unwrap()
@@ -411,7 +411,7 @@ fn a_shared_lock_on_the_row_makes_a_cycle_through_two_indexes_an_upgrade() {
 fn transfers(first: &str, second: &str) -> String {
     let setup = read("lock-order.sql") + "INSERT INTO account VALUES (1, 0), (2, 0);";
     let sessions = [first, second].map(|sql| format!("BEGIN; {sql} COMMIT;"));
-    read("mysql-8.4-lock-order.log") + &crate::file(&setup, &[&sessions[0], &sessions[1]])
+    read("mysql-8.4-lock-order.log") + &super::file(&setup, &[&sessions[0], &sessions[1]])
 }
 
 #[test]
@@ -451,7 +451,7 @@ fn sessions_that_the_model_cannot_tell_from_the_logged_ones_never_pass() {
     let setup = read("index-merge.sql") + "INSERT INTO visit VALUES (1, 30, 7, 0), (2, 35, 7, 0);";
     let [first, second] =
         [30, 35].map(|page| format!("BEGIN; SELECT 1 FROM visit; DELETE FROM visit WHERE page = {page};"));
-    let answer = answered(&(read("mysql-8.4-index-merge.log") + &crate::file(&setup, &[&first, &second])), "").unwrap();
+    let answer = answered(&(read("mysql-8.4-index-merge.log") + &super::file(&setup, &[&first, &second])), "").unwrap();
     assert!(answer.is_only_logged() && reproduction(&answer).contains("no index merge"));
 }
 

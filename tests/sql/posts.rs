@@ -1,6 +1,6 @@
 //! Texts that are not exact. Most have two transactions that update two rows in opposite orders.
 
-use crate::{answered, one_level};
+use super::{answered, one_level};
 use faultline_sql::{Answer, Isolation, Options, Verdict};
 
 const SETUP: &str = "CREATE TABLE t (id INT PRIMARY KEY, v INT) ENGINE=InnoDB;\nINSERT INTO t VALUES (1, 10), (2, 20);";
@@ -352,7 +352,7 @@ fn the_sessions_of_the_readme_deadlock_without_their_schema() {
             "BEGIN; SELECT * FROM orders WHERE no = {no} FOR UPDATE; INSERT INTO orders (no) VALUES ({no}); COMMIT;"
         )
     };
-    assert_eq!(read(&crate::file("", &[&session(13), &session(17)])).findings[0].verdict, Verdict::Violated);
+    assert_eq!(read(&super::file("", &[&session(13), &session(17)])).findings[0].verdict, Verdict::Violated);
 }
 
 #[test]

@@ -1,11 +1,11 @@
 //! Logs whose statements, keys or causes are easily misread. Each file in `logs/with-schema/` ends with its schema, and
 //! is a real server's unless its name says `written`.
 
-use crate::answered;
+use super::answered;
 use faultline_sql::Answer;
 use std::fs;
 
-const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/verdicts/logs");
+const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/sql/logs");
 
 fn plain(name: &str) -> String {
     fs::read_to_string(format!("{FOLDER}/{name}.log")).unwrap()
@@ -134,7 +134,7 @@ fn a_binary_key_is_hexadecimal() {
 #[test]
 fn sql_that_was_not_utf8_is_refused() {
     let setup = "CREATE TABLE t (name VARCHAR(9) PRIMARY KEY);";
-    let text = crate::file(setup, &["INSERT INTO t VALUES ('a');", "INSERT INTO t VALUES ('\u{fffd}');"]);
+    let text = super::file(setup, &["INSERT INTO t VALUES ('a');", "INSERT INTO t VALUES ('\u{fffd}');"]);
     assert!(answered(&text, "").unwrap_err()[0].message.en.contains("not UTF-8"));
 }
 

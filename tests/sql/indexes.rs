@@ -1,6 +1,6 @@
 //! Where the server has a choice of indexes, a proof covers each.
 
-use crate::{answer, answered, file};
+use super::{answer, answered, file};
 use faultline_sql::answer::Finding;
 use faultline_sql::{NO_DEADLOCK, Options, Verdict};
 

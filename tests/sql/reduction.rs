@@ -3,7 +3,7 @@
 //! `FAULTLINE_SQL_PROGRAMS` sets how many random SQL files are tried at each isolation level; the default is 8.
 //! An eighth as many have long statements.
 
-use crate::{checked, file, one_level};
+use super::{checked, file, one_level};
 use faultline_sql::{Answer, Budget, Verdict};
 
 fn budget(reduces: bool) -> Budget {
@@ -241,7 +241,7 @@ fn a_race_inside_a_long_statement_is_found() {
         for level in levels {
             let property = if assertion.is_empty() { "no-deadlock" } else { "not-half" };
             let source = file(&large_setup(20), &sessions) + assertion;
-            let answer = crate::answer(&source, &format!("{level}&property={property}"));
+            let answer = super::answer(&source, &format!("{level}&property={property}"));
             assert_eq!(answer.verdict(), Verdict::Violated, "{level}: {sessions:?}");
         }
     }
@@ -251,7 +251,7 @@ fn a_race_inside_a_long_statement_is_found() {
 fn the_rows_of_a_whole_table_update_do_not_multiply_the_states() {
     let session = "BEGIN; UPDATE p SET v = v + 1; COMMIT;";
     for level in LEVELS {
-        let [small, large] = [20, 100].map(|rows| crate::answer(&file(&large_setup(rows), &[session; 2]), level));
+        let [small, large] = [20, 100].map(|rows| super::answer(&file(&large_setup(rows), &[session; 2]), level));
         assert_eq!((large.verdict(), large.states), (Verdict::Verified, small.states), "{level}");
     }
 }
@@ -262,7 +262,7 @@ fn a_search_stops_at_its_memory_budget_with_an_answer() {
     let mut budget = one_level();
     budget.memory_bytes = 100_000;
 
-    let answer = checked(&file(crate::TABLE, &[session; 6]), "engine=mysql", budget).unwrap();
+    let answer = checked(&file(super::TABLE, &[session; 6]), "engine=mysql", budget).unwrap();
     assert_eq!((answer.verdict(), answer.is_out_of_memory), (Verdict::NoViolationFound, true));
     assert!(answer.scope.en.contains("memory budget"), "{}", answer.scope);
 }

@@ -1,6 +1,6 @@
 //! A log is read line by line: no statement is dropped, and none goes to another connection.
 
-use crate::answered;
+use super::answered;
 use faultline_sql::Verdict;
 
 const SETUP: &str = "CREATE TABLE t (id INT PRIMARY KEY, v INT);\nINSERT INTO t VALUES (1, 0), (2, 0), (3, 0);\n";

@@ -1,6 +1,6 @@
 //! Sessions as people write them. Each text has the same two transactions, which update two rows in opposite orders.
 
-use crate::answered;
+use super::answered;
 use faultline_sql::Verdict;
 
 const SETUP: &str =

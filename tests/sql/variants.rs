@@ -1,6 +1,6 @@
 //! Other readings of a text, and other things that the server may do.
 
-use crate::{TABLE, answer, answered, file};
+use super::{TABLE, answer, answered, file};
 use faultline_sql::answer::Finding;
 use faultline_sql::{Answer, Date, Engine, Isolation, NO_DEADLOCK, Options, SERIALIZABLE, Verdict};
 
