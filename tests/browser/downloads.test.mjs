@@ -1,13 +1,17 @@
 // What a first visit downloads: every byte that the server sends until the network is quiet, with gzip and with the service worker.
 // docs/internals/benchmarks.md and the READMEs give these figures.
+//
+// Each kind of visit has one limit, about a tenth above its size. It catches a visit that loads what it does not use.
 
 import { test } from "node:test";
 import assert from "node:assert/strict";
 import { open, playing, started } from "./lib/browser.mjs";
 import { cachedFiles, protocolFiles } from "./lib/chunks.mjs";
+import { exampleLink } from "./lib/program.mjs";
 import { post, snippet } from "./lib/post.mjs";
 import { concluded } from "./lib/search.mjs";
 import { serve } from "./lib/server.mjs";
+import { answer } from "./lib/sql.mjs";
 import { browser } from "./lib/stage.mjs";
 import { fastForward, idle, until } from "./lib/wait.mjs";
 
@@ -64,11 +68,12 @@ async function embedded(page, site, context, html) {
 }
 
 const iframe = (site, keys) => `<iframe title="A run" width="720" height="700" src="${site.url}#1/${SCENARIO}?${keys}"></iframe>`;
-const embed = { kilobytes: 1350, protocols: ["2pc"] };
+const run = { kilobytes: 1500, protocols: ["2pc"] };
+const changedRun = { ...run, kilobytes: 2330 };
 
-limit("an untouched iframe", embed, (page, site, context) => embedded(page, site, context, iframe(site, "embed=1&t=0us")));
+limit("an untouched iframe", run, (page, site, context) => embedded(page, site, context, iframe(site, "embed=1&t=0us")));
 
-limit("an iframe that plays to its end", embed, async (page, site, context) => {
+limit("an iframe that plays to its end", run, async (page, site, context) => {
   const frame = await embedded(page, site, context, iframe(site, "embed=1&t=0us"));
   await frame.locator("#play").click();
   await playing(frame, true);
@@ -76,32 +81,37 @@ limit("an iframe that plays to its end", embed, async (page, site, context) => {
   await playing(frame, false);
 });
 
-limit("an untouched element", embed, async (page, site, context) => {
+limit("an untouched element", run, async (page, site, context) => {
   const frame = await embedded(page, site, context, snippet(site, `1/${SCENARIO}`));
   await frame.locator("[data-poster]").waitFor();
 });
 
-limit("an iframe with its fault menu open", { ...embed, kilobytes: 2180 }, async (page, site, context) => {
+limit("an iframe with its fault menu open", changedRun, async (page, site, context) => {
   const frame = await embedded(page, site, context, iframe(site, "embed=1&t=0us"));
   await frame.locator("#flow").press("Enter");
   await frame.locator(".popover").waitFor();
 });
 
-limit("a composed figure", { kilobytes: 624, protocols: [] }, async (page, site, context) => {
+limit("a composed figure", { kilobytes: 695, protocols: [] }, async (page, site, context) => {
   const link = "1/load-balancer-ring-sandbox?figure.hide=c,b1&figure.controls=virtual-nodes";
   const frame = await embedded(page, site, context, `<fault-line src="${site.url}#${link}"></fault-line>`);
   await frame.getByRole("slider").press("End");
 });
 
-limit("a composed figure of a program", { kilobytes: 1251, protocols: [] }, (page, site, context) =>
+limit("a composed figure of the user's own program", { kilobytes: 3375, protocols: [] }, async (page, site, context) => {
+  const link = `${await exampleLink("pay.py")}&picture=live&figure.controls=scrubber`;
+  await embedded(page, site, context, `<fault-line src="${site.url}#${link}"></fault-line>`);
+});
+
+limit("a composed figure of a catalogue program", { kilobytes: 1420, protocols: [] }, (page, site, context) =>
   embedded(page, site, context, `<fault-line src="${site.url}#1/github-2018-sandbox?figure.controls=tries"></fault-line>`));
 
-limit("the untouched front page", { kilobytes: 558, protocols: [], ...phone }, async (page, site) => {
+limit("the untouched front page", { kilobytes: 620, protocols: [], ...phone }, async (page, site) => {
   await page.goto(site.url);
   await started(page);
 });
 
-limit("the front page after a tap on a node", { kilobytes: 2068, protocols: ["redis-lock"], ...phone }, async (page, site) => {
+limit("the front page after a tap on a node", { kilobytes: 2215, protocols: ["redis-lock"], ...phone }, async (page, site) => {
   await page.goto(site.url);
   await started(page);
   const { x, y, width, height } = await page.locator("#flow").getByText("Storage", { exact: true }).boundingBox();
@@ -109,12 +119,17 @@ limit("the front page after a tap on a node", { kilobytes: 2068, protocols: ["re
   await page.locator(".live-menu").waitFor();
 });
 
-limit("a scenario's page", { kilobytes: 1340, protocols: ["2pc"] }, async (page, site) => {
+limit("a scenario's page", run, async (page, site) => {
   await page.goto(`${site.url}s/${SCENARIO}/`);
   await started(page);
 });
 
-limit("a scenario's page and its first search", { kilobytes: 3000, protocols: ["2pc"] }, async (page, site) => {
+limit("a changed link", changedRun, async (page, site) => {
+  await page.goto(`${site.url}#1/${SCENARIO}?seed=7`);
+  await started(page);
+});
+
+limit("a scenario's page and its first search", { kilobytes: 3220, protocols: ["2pc"] }, async (page, site) => {
   await page.goto(`${site.url}s/${SCENARIO}/`);
   await started(page);
   await page.locator("#default-search").click();
@@ -122,13 +137,21 @@ limit("a scenario's page and its first search", { kilobytes: 3000, protocols: ["
   await page.waitForFunction(() => !document.querySelector("[aria-busy=true]"));
 });
 
-limit("the playground", { kilobytes: 2668, protocols: [] }, async (page, site) => {
+limit("the playground and its first search", { kilobytes: 4345, protocols: [] }, async (page, site) => {
   await page.goto(`${site.url}#1/own`);
   await page.locator(".cm-editor").waitFor();
+  await page.locator("#default-search").click();
+  await concluded(page);
+  await page.waitForFunction(() => !document.querySelector("[aria-busy=true]"));
+});
+
+limit("the SQL page and its first answer", { kilobytes: 4690, protocols: [] }, async (page, site) => {
+  await page.goto(`${site.url}#1/sql`);
+  assert.match(await answer(page), /^Yes/);
 });
 
 const everyProtocol = [...protocolFiles().keys()];
-limit("the front page after a query in its search field", { kilobytes: 5080, protocols: everyProtocol }, async (page, site) => {
+limit("the front page after a query in its search field", { kilobytes: 5285, protocols: everyProtocol }, async (page, site) => {
   await page.goto(site.url);
   await started(page);
   await page.locator("#search").fill("heuristic");

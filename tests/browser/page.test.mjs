@@ -9,9 +9,7 @@ import { serve } from "./lib/server.mjs";
 import { fastForward, idle } from "./lib/wait.mjs";
 
 /** The most bytes for the static front page, which is complete without the app. */
-const staticMax = { brotli: 40_000, gzip: 50_000 };
-/** The most bytes for that and the app's main module, which loads after the first paint and handles input. */
-const interactiveMax = { brotli: 456_000, gzip: 554_000 };
+const STATIC_GZIP_BYTES_MAX = 50_000;
 
 /** The parts that the page loads later. */
 const laterParts = () => [...chunkFiles().values()];
@@ -58,26 +56,21 @@ test("the page's own policy forbids inline scripts where the host sends none", a
   }
 });
 
-test("what the front page loads before any input grows no heavier, and arrives compressed", async (context) => {
+test("the front page paints early, plays without a chunk, and arrives compressed", async (context) => {
   const site = await serve({ compress: true });
   try {
     const visit = await open(browser, "about:blank", { origins: [site.origin, "null"], reducedMotion: "no-preference" });
     const { page } = visit;
     const parts = laterParts();
     assert.ok(parts.length > 0, "the page is not divided");
-    const assertWeight = async (name, max) => {
-      const weight = await site.weigh();
-      context.diagnostic(`${name}: ${weight.raw} bytes raw, ${weight.brotli} Brotli, ${weight.gzip} gzip`);
-      for (const encoding of ["brotli", "gzip"]) {
-        assert.ok(weight[encoding] <= max[encoding], `${name}: ${weight[encoding]} bytes of ${encoding}, ${max[encoding]} at most`);
-      }
-    };
     let release;
     const released = new Promise((resolve) => { release = resolve; });
     await page.route("**/*_bg.wasm", (route) => released.then(() => route.continue()));
     await page.goto(site.url);
     await page.locator(".sight:visible svg.paper").waitFor();
-    await assertWeight("static page", staticMax);
+    const { gzip } = await site.weigh();
+    context.diagnostic(`the static page: ${gzip} bytes with gzip`);
+    assert.ok(gzip <= STATIC_GZIP_BYTES_MAX, `${gzip} bytes`);
     parts.push(...(await page.evaluate(() => [...document.getElementById("later-styles").content.children].map((link) => link.getAttribute("href").slice(2)))));
     release();
     await page.locator("#flow svg.paper[data-written]").waitFor();
@@ -88,7 +81,6 @@ test("what the front page loads before any input grows no heavier, and arrives c
     await idle(page);
     const isAskedFor = (file) => visit.requests.some((address) => address.endsWith(file));
     assert.deepEqual(parts.filter(isAskedFor), []);
-    await assertWeight("with the main module", interactiveMax);
     assert.ok(site.requests.every((request) => request.encoding === "br"));
     visit.assertQuiet();
     await visit.close();

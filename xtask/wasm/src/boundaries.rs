@@ -4,7 +4,7 @@
 //! what the front page shows of its own. Everything reachable without crossing a boundary stays in the main module.
 
 use crate::graph::Graph;
-use crate::names;
+use crate::names::{self, longest};
 use std::collections::BTreeMap;
 
 /// The file's sections: the protocols that the front page shows, the modules that only a deep link's initial load
@@ -148,11 +148,6 @@ impl Boundaries {
         let modules = self.linked.iter().chain(&self.later).filter(is_unmatched);
         self.front.iter().filter(is_unknown).chain(modules).map(String::as_str).collect()
     }
-}
-
-/// The length of the longest path that contains a function, or 0 if none does.
-fn longest(paths: &[String], name: &str) -> usize {
-    paths.iter().filter(|path| names::is_in(name, path)).map(String::len).max().unwrap_or(0)
 }
 
 #[cfg(test)]

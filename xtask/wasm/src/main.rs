@@ -52,7 +52,7 @@
 //! chunk has everything that it calls, so using it never loads `later` or another protocol. A search needs no panels,
 //! narration or traced replay, so those have chunks of their own.
 //!
-//! The worker prefetches nothing. `tests/browser/worker-download.test.mjs` limits the download of a first search.
+//! The worker prefetches nothing. `tests/browser/downloads.test.mjs` limits the download of a first search.
 //!
 //! The course's grader is an extension of the worker, and so are the SQL parser and checker. What these two share with
 //! `later` is in a *carve-out*, `sql/shared`, so that a check does not load all of `later`. What they share with the

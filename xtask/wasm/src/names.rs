@@ -96,8 +96,18 @@ fn own_path(name: &str) -> String {
 
 /// Whether a function, or the type that it belongs to, is in that crate or module.
 pub fn is_in(name: &str, path: &str) -> bool {
+    begins_with(&own_path(name), path)
+}
+
+/// The length of the longest of these paths that a function is in, or 0.
+pub fn longest(paths: &[String], name: &str) -> usize {
+    let own_path = own_path(name);
+    paths.iter().filter(|path| begins_with(&own_path, path)).map(String::len).max().unwrap_or(0)
+}
+
+fn begins_with(own_path: &str, path: &str) -> bool {
     let is_word = |character: char| character == '_' || character.is_ascii_alphanumeric();
-    own_path(name).strip_prefix(path).is_some_and(|after| !after.starts_with(is_word))
+    own_path.strip_prefix(path).is_some_and(|after| !after.starts_with(is_word))
 }
 
 /// Whether a function implements `Debug`. Every message and record does, but only the inspector and panics print them.
