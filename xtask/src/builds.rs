@@ -2,9 +2,9 @@
 //!
 //! | Cargo profile | Builds |
 //! | --- | --- |
-//! | `dev` | the command line of `serve`, the build tools and the quick tests |
+//! | `dev` | the command line of `serve`, the build tools, the publisher of the release site's static pages, and the quick tests |
 //! | `site` | the development page and worker |
-//! | `optimised` | the slow tests and the publisher, which writes the release site's static pages |
+//! | `optimised` | the slow tests, and the command line that the release tier runs |
 //! | `page`, `worker` | the release page; the release worker and the npm package |
 //! | `release`, `dist` | the installed and the published command line |
 //!
@@ -40,8 +40,10 @@ pub enum Build {
     SlowTests,
     /// The page and the worker, with LTO.
     ReleaseModules,
-    /// The publisher, and the optimised command line with its rasteriser.
+    /// The publisher, and the command line with its rasteriser. Optimising them would take far longer than they run.
     Publisher,
+    /// The optimised command line with its rasteriser.
+    OptimisedCommandLine,
     NpmModule,
 }
 
@@ -55,6 +57,7 @@ impl Build {
             Build::SlowTests => "the slow tests",
             Build::ReleaseModules => "the release page and worker",
             Build::Publisher => "the publisher",
+            Build::OptimisedCommandLine => "the optimised command line",
             Build::NpmModule => "the npm package",
         }
     }
@@ -63,8 +66,8 @@ impl Build {
     fn folder(self) -> &'static str {
         match self {
             Build::DevelopmentModules => "site",
-            Build::SiteTools | Build::Renderer | Build::QuickTests => "debug",
-            Build::SlowTests | Build::Publisher => "optimised",
+            Build::SiteTools | Build::Renderer | Build::QuickTests | Build::Publisher => "debug",
+            Build::SlowTests | Build::OptimisedCommandLine => "optimised",
             Build::ReleaseModules | Build::NpmModule => "worker",
         }
     }
@@ -78,9 +81,8 @@ impl Build {
             Build::Renderer => "build --package faultline --no-default-features --features development",
             Build::QuickTests => &format!("{QUICK_TESTS} --no-run"),
             Build::SlowTests => &format!("{SLOW_TESTS} --no-run"),
-            Build::Publisher => {
-                "build --profile optimised --package publish --package faultline --features faultline/development"
-            }
+            Build::Publisher => "build --package publish --package faultline --features faultline/development",
+            Build::OptimisedCommandLine => "build --profile optimised --package faultline --features development",
             Build::NpmModule => &format!(
                 "build --target {WASM_TARGET} --profile {} --package {} --features npm",
                 npm::PROFILE,

@@ -79,7 +79,7 @@ pub fn finish(staging: &Path, edition: Edition) -> Outcome {
     say("Writing the chapters, the scenarios' pages and preview cards, and the single-file page");
     let folders = [staging, &target().join("cards"), &split::unsplit_folder()];
     run(Program::Publish.command().args(folders).args(options))?;
-    write_manual(staging, Some(Program::OptimisedFaultline))
+    write_manual(staging, Some(Program::Faultline))
 }
 
 /// The essays' figures need a `renderer`.

@@ -15,7 +15,7 @@ pub fn record() -> Outcome {
 
     say("Recording initial loads (some minutes)");
     let [called, list] = ["called.txt", "list.json"].map(|name| site.join(name));
-    let catalogue = output(Program::OptimisedFaultline.command().args(["list", "--json"]));
+    let catalogue = output(Program::Faultline.command().args(["list", "--json"]));
     files::write(&list, catalogue.ok_or("The command line does not list its scenarios.")?)?;
     run(browser.run("record.mjs").arg(&site).arg(&list).arg(&called))?;
     let module = unsplit_folder().join(format!("{}_bg.wasm", page_stem(&unsplit_folder())?));

@@ -80,7 +80,8 @@ impl Selection {
             (Build::QuickTests, self.quick),
             (Build::SlowTests, self.needs_slow_program()),
             (Build::ReleaseModules, has_release_site),
-            (Build::Publisher, has_release_site || self.checks.contains(&Check::Trunk)),
+            (Build::Publisher, has_release_site),
+            (Build::OptimisedCommandLine, has_release_site || self.checks.contains(&Check::Trunk)),
             (Build::NpmModule, suites::need_package(&self.files)),
         ];
         builds.into_iter().filter(|(_, is_needed)| *is_needed).map(|(build, _)| build).collect()
@@ -246,7 +247,7 @@ fn release_site_tests(files: &[PathBuf]) -> Summary {
     })?;
 
     // Running the slow tier puts its own command line, which has no rasteriser, in the same place.
-    builds::compile(&[Build::Publisher])?;
+    builds::compile(&[Build::OptimisedCommandLine])?;
 
     // One more than there are processors, because a test often waits for the next frame.
     let mut node = browser.run_tests(files, processors() + 1, &Program::OptimisedFaultline.path());

@@ -29,7 +29,7 @@ impl Program {
             Program::OptimisedFaultline => "optimised/faultline",
             Program::WasmTool => "debug/wasm-tool",
             Program::Manual => "debug/manual",
-            Program::Publish => "optimised/publish",
+            Program::Publish => "debug/publish",
         };
         target().join(format!("{path}{}", std::env::consts::EXE_SUFFIX))
     }
