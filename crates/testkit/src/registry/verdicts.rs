@@ -39,7 +39,7 @@ pub fn every_property_has_its_expected_verdict(catalogue: Catalogue) {
 }
 
 pub fn every_scenario_checks_its_main_property(catalogue: Catalogue) {
-    for listed in catalogue.scenarios() {
+    for listed in catalogue.scenarios().chain(catalogue.sandboxes()) {
         let id = listed.scenario_spec.id;
         let about = listed.scenario_spec.about;
         if let Err(why) = listed.scenario().property(about) {
