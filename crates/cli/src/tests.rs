@@ -17,7 +17,7 @@ pub(super) fn cli(arguments: &[&str]) -> (i32, String, String) {
 }
 
 /// Whether standard error has only the command that draws a counterexample.
-pub(super) fn is_hint(err: &str) -> bool {
+fn is_hint(err: &str) -> bool {
     err.trim().starts_with(counterexample::HINT) && err.trim().lines().count() == 1
 }
 
@@ -188,7 +188,7 @@ fn compare_reports_the_costs_of_each_protocol() {
 }
 
 /// Like [`cli`], with the real catalogue.
-pub(super) fn cli_with_catalogue(arguments: &[&str]) -> (i32, String, String) {
+fn cli_with_catalogue(arguments: &[&str]) -> (i32, String, String) {
     let arguments: Vec<String> = arguments.iter().map(|word| (*word).to_owned()).collect();
     let mut out = Vec::new();
     let mut err = Vec::new();
