@@ -84,7 +84,7 @@ fn the_figures_of_the_readmes_are_those_of_their_sources() {
         let tenths = (numbers(&after(BENCHMARKS, visit).replace(',', ""))[0] + 50) / 100;
         [tenths / 10, tenths % 10]
     };
-    let first_paint_kb = numbers(after(BENCHMARKS, "| First paint |"))[2];
+    let first_paint_kb = numbers(after(BENCHMARKS, "| The front page's first paint"))[0];
     let downloads = [
         &download("| The front page, untouched |")[..],
         &[first_paint_kb],
