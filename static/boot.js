@@ -5,11 +5,13 @@
   // What a visitor chose must be there before the first paint. Storage throws where it is blocked; frames leave it alone.
   const root = document.documentElement;
   let language = navigator.language;
+  let picture;
   try {
     const remembered = (what) => self === top && localStorage.getItem(`faultline.${what}`);
     const theme = remembered("theme");
     if (theme === "light" || theme === "dark") root.dataset.theme = theme;
     language = remembered("language") || language;
+    picture = remembered("picture");
   } catch {
     // The system's theme it is, and the browser's language.
   }
@@ -27,6 +29,9 @@
   // The header of a static page leads here, to a section and in its language. Shared links must not inherit its query.
   const [query, sought, isChinese] = /^[?](search|topics|incidents)?&?(zh)?$/.exec(location.search) ?? [];
   if (query) history.replaceState(history.state, "", location.pathname + location.hash);
+  // The page has called these parts too early, and has started again (`miss` below).
+  const missed = /^[?]missed=([\d,]+)$/.exec(location.search)?.[1].split(",") ?? [];
+  if (missed.length) history.replaceState(history.state, "", location.pathname + location.hash);
   if (isChinese) {
     root.dataset.language = language = "zh";
     try {
@@ -40,7 +45,9 @@
   // The first frame that stands in the page is not that of any other address. The front page has two.
   const front = /^#?(1\/)?$/;
   const isElsewhere = location.hash !== opens && !(front.test(opens) && front.test(location.hash));
-  if (isElsewhere) root.dataset.elsewhere = "";
+  const isEmbed = (link) => /[?&]embed=1(&|$)/.test(link);
+  const opensEmbed = isEmbed(location.hash);
+  if (isElsewhere) root.dataset.elsewhere = opensEmbed ? "embed" : "";
 
   // Who comes to an address sees its page from the top; who comes back to one sees what they left. The browser knows where
   // that was, but scrolls before the page is drawn, which is too short then. Entries of the history that somebody has been at
@@ -134,20 +141,19 @@
   const glue = document.querySelector("link[rel=modulepreload]")?.href;
   /** Whether an address is that of a composed figure, as in static/fault-line.js. */
   const isComposed = (link) => /[?&]figure\.(hide=|controls=|edits=3\.)/.test(link) && !/[?&](only=|picture=(?!live))/.test(link);
-  // A composed embed has its own, smaller division of the same program.
-  const figureList = isComposed(location.hash) && /[?&]embed=1/.test(location.hash) && document.querySelector("meta[name=faultline-figure-parts]")?.content;
-  const wasm = document.querySelector("meta[name=faultline-module]")?.content.replace(/page(?=-[^/]*$)/, figureList ? "figure" : "page");
+  const wasm = document.querySelector("meta[name=faultline-module]")?.content;
   const keeper = new URL("sw.js", document.currentScript.src || location);
 
   // The build has divided the page (docs/internals/decisions/0004-code-splitting.md), and named the parts here in the order of their numbers,
-  // each with the numbers of those that it needs, and a protocol with its number of scenarios: "linked later+0 redis-lock:31+0".
+  // each with its kilobytes and the numbers of its bases, and a protocol with its number of scenarios: "live=300 front=40+0 raft:62=90+5+20".
   // Their files are named after the module's.
-  const list = (figureList || (document.querySelector("meta[name=faultline-parts]")?.content ?? "")).split(" ").filter(Boolean);
-  const parts = list.map((part, number) => {
-    const [head, ...needs] = part.split("+");
+  const listed = document.querySelector("meta[name=faultline-parts]");
+  const parts = (listed?.content ?? "").split(" ").filter(Boolean).map((part, number) => {
+    const [head, kilobytes, ...bases] = part.split(/[=+]/);
     const [name, count] = head.split(":");
-    return { name, scenarios: count && Number(count), file: wasm.replace("_bg.wasm", `_${number}.wasm`), needs };
+    return { name, scenarios: count && Number(count), file: wasm.replace("_bg.wasm", `_${number}.wasm`), bytes: kilobytes * 1000, bases };
   });
+  const main = { bytes: listed?.dataset.main * 1000 };
   const protocols = parts.filter(({ scenarios }) => scenarios);
   for (const protocol of protocols) protocol.mention = new RegExp(`(^|[/=, ]|%2[CF]|%3D)${protocol.name}`);
 
@@ -159,46 +165,70 @@
   }
   const isKept = Boolean(keepers?.controller);
 
-  // An address that says no more than this takes ways that first runs were seen to take (tests/browser/record.mjs).
+  /** The link of a scenario as it is on its own page. */
   const plain = /^(1\/[^?]+)([?](embed=1|t=0us|lang=(en|zh)|&)+)?$/;
+  /** These keys open more than a run and its picture. */
+  const opensMore = /[?&](view=|compare=|beside=|order=|reveal|figure\.|assume\.|picture=pair|only=panel|embed=(?!1))/;
 
-  // These keys only choose how a first run is shown, and need no other part.
-  const display = /^((embed|readonly|loop)=1|(t|play|lang|theme)=.*|picture=(steps|timeline)|only=messages|)$/;
-
-  /** What the pages without a catalogue run need, besides `later`. */
-  const pages = { own: ["language", "database"], sql: ["sql", "database"], history: [], shop: ["shop"], compare: ["comparison"], talk: [] };
-  /** The front page's sandbox is in the main module, but not what explains or edits it. */
+  /** The part of each page without a catalogue run. */
+  const pages = { own: "own", sql: "sql", history: "later", shop: "shop", compare: "comparison", talk: "later" };
+  /** Its sandbox is on the front page, and behind every other page without a run. */
   const frontProtocol = "redis-lock";
+
+  /** A part after all that it needs. */
+  const whole = (part) => [...part.bases.flatMap((number) => whole(parts[number])), part];
+  const mentioned = (text) => protocols.filter(({ mention }) => mention.test(text));
+  const isProgram = (part) => whole(part).some(({ name }) => name === "language");
+  const mentionsOwn = (text) => /(^|[/= ])own\b/.test(text);
+
+  /** The parts with these names. Three names stand for several. */
+  function called(...names) {
+    if (names.includes("front")) names.push(`${frontProtocol}.sandbox`);
+    // A copy of a catalogue program takes its labels from it.
+    if (names.includes("own")) names.push("language", "database", ...protocols.filter(isProgram).map(({ name }) => `${name}.sandbox`));
+    return parts.filter(({ name, scenarios }) => names.includes(name) || (scenarios && names.includes("*")));
+  }
+
+  /** The parts that a link begins with. */
+  function ofLink(link) {
+    if (/^(1\/?)?([?]((lang|theme)=\w+&?)*)?$/.test(link)) return called("front");
+    const [, id = ""] = /^1\/([\w-]*)/.exec(link) ?? [];
+    const own = mentioned(/^(1\/?)?([?]|$)/.test(link) ? frontProtocol : id);
+    // The error page suggests the nearest of all scenarios.
+    if (!own.length && !Object.hasOwn(pages, id)) return called("later", "front", "*");
+
+    const runs = [...own, ...mentioned(link)];
+    const isSandbox = id.endsWith("-sandbox");
+    if (isInEmbed(link) && isComposed(link)) {
+      if (isSandbox && !runs.some(isProgram)) return called("composed", ...runs.map(({ name }) => `${name}.sandbox`));
+      return [...runs, ...called("composed", "story", mentionsOwn(link) && "language")];
+    }
+    if (!id || !own.length) return [...runs, ...called("later", "front", pages[id], mentionsOwn(link) && (isInEmbed(link) && id === "own" ? "language" : "own"))];
+
+    const shown = /[?&]picture=(live|timeline|steps|subject)/.exec(link)?.[1] ?? (/[?&]only=/.test(link) ? "timeline" : !isInEmbed(link) && picture);
+    if (opensMore.test(link) || shown === "pair" || runs.some(isProgram)) return [...runs, ...called("later", mentionsOwn(link) && "own")];
+    return [...runs, ...called(isInEmbed(link) ? "run" : "page", shown, isSandbox && "live")];
+  }
+  /** A frame stays an embed, whatever link its host loads. */
+  const isInEmbed = (link) => isEmbed(link) || (opensEmbed && self !== top);
+
+  /** The parts that a text names. Input to the front page may lead from its sandbox to that protocol's scenarios. */
+  function ofNames(text) {
+    const names = text.split(" ");
+    const isOnFront = names.includes("later") && /^#?(1\/?)?([?]|$)/.test(location.hash);
+    return [...called(...names, mentionsOwn(text) && "own", isOnFront && frontProtocol), ...mentioned(text)];
+  }
 
   /** The parts for a need (src/ui/chunks.rs), each after those that it needs. */
   function wanted(need) {
-    const called = (...names) => parts.filter(({ name }) => names.includes(name.split("/")[0]));
-    const named = (text) => protocols.filter(({ mention }) => mention.test(text));
+    const needed = need.startsWith("#") ? ofLink(need.slice(1)) : ofNames(need);
+    // After one protocol, the page would miss the next.
+    for (const part of missed.map((number) => parts[number]).filter(Boolean)) {
+      needed.push(part, ...called("later", "front", (part.scenarios || part.name.endsWith(".sandbox")) && "*"));
+    }
     // The build cannot tell which of the catalogue's programs use a database.
-    const withEngine = (part) => (part.name.startsWith("database-") ? [part, ...called("database")] : part);
-    const withNeeds = (...some) => [...new Set(some.flat().flatMap(withEngine).flatMap(whole))];
-    if (!need.startsWith("#")) {
-      const own = /^#?(1\/?)?([?]|$)/.test(location.hash) ? called(frontProtocol) : [];
-      return withNeeds(called("later", "story", ...need.split(" ")), own, need.includes("*") ? protocols : named(need));
-    }
-
-    if (front.test(need)) return [];
-    const link = need.slice(1);
-    const [, id = ""] = /^1\/([\w-]*)/.exec(link) ?? [];
-    const own = named(/^(1\/?)?([?]|$)/.test(link) ? frontProtocol : id);
-    // The error page suggests the nearest of all scenarios.
-    if (!own.length && !Object.hasOwn(pages, id)) return withNeeds(called("later"), protocols);
-    const ofProgram = /[/=]own\b/.test(link) ? pages.own : [];
-    const needed = withNeeds(own, named(link), called(...(pages[id] ?? []), ...ofProgram));
-    if (figureList) {
-      if (!isComposed(link)) return withNeeds(needed, called("story", "later", "language", "database"));
-      // A sandbox's part has all that it needs.
-      const sandbox = id.endsWith("-sandbox") && own.at(-1)?.needs.map((number) => parts[number]).find(({ name }) => name.endsWith(".sandbox"));
-      return sandbox ? [sandbox] : withNeeds(needed, called("story"));
-    }
-    const [, ...keys] = link.split(/[?&]/);
-    const isFirstRun = own.length && keys.every((key) => display.test(key)) && !needed.some(({ name }) => name === "language");
-    return isFirstRun ? needed : withNeeds(needed, called("later"));
+    if (needed.some(({ name }) => name.startsWith("database-"))) needed.push(...called("database"));
+    return [...new Set(needed.flatMap(whole))];
   }
 
   let isReloading = false;
@@ -272,10 +302,34 @@
   }
 
   let waiting = 0;
-  /** Says that the page is loading while the user waits for this. The style sheet delays the notice, so that it does not flash. */
+  /** Shows the progress while the user waits for this. The style sheet delays the notice, so that it does not flash. */
   function announced(work) {
-    if (!waiting++) showNotice("loading", "status", say("Loading…", "正在加载…"));
+    if (!waiting++) {
+      showNotice("loading", "status", say("Loading…", "正在加载…"), Object.assign(document.createElement("progress"), { ariaHidden: true }));
+      showProgress();
+    }
     return work.finally(() => --waiting || document.getElementById("loading")?.remove());
+  }
+
+  function showProgress() {
+    const coming = [main, ...parts].filter(({ received, isThere }) => received !== undefined && !isThere);
+    const sum = (key) => coming.reduce((total, part) => total + part[key], 0);
+    if (sum("bytes")) document.querySelector("#loading progress")?.setAttribute("value", sum("received") / sum("bytes"));
+  }
+
+  /** Fetches a part or the main module, and counts its bytes as they come. */
+  async function download(part, file, options) {
+    part.received = 0;
+    const response = await fetch(file, options);
+    const reader = response.clone().body?.getReader();
+    const count = ({ value }) => {
+      if (!value) return undefined;
+      part.received += value.length;
+      showProgress();
+      return reader.read().then(count);
+    };
+    reader?.read().then(count).catch(() => {});
+    return response;
   }
 
   // Any style sheet, whether this file or the app has added it.
@@ -296,11 +350,8 @@
     return styles;
   }
   // A page that is not divided never waits for input, so it has them from the start.
-  const needsStyles = (need) => !parts.length || !need.startsWith("#") || !(front.test(need) || (figureList && isComposed(need)));
+  const needsStyles = (need) => !parts.length || !need.startsWith("#") || !(front.test(need) || (isInEmbed(need) && isComposed(need)));
   if (needsStyles(location.hash || "#")) styled();
-
-  /** A part after all that it needs. */
-  const whole = (part) => [...part.needs.map((number) => parts[number]), part];
 
   // What is seen first comes first: the module comes once the first frame has been seen that stands in the page, parts behind
   // any first frame. Where nothing is painted for now, behind another window say, they wait no longer than this.
@@ -310,9 +361,11 @@
     const look = (list) => list.getEntriesByName("first-contentful-paint").forEach(resolve);
     new PerformanceObserver(look).observe({ type: "paint", buffered: true });
   });
-  const module = (isElsewhere || !glue ? Promise.resolve() : seen).then(() => wasm && fetch(wasm));
+  const module = (isElsewhere || !glue ? Promise.resolve() : seen).then(() => wasm && download(main, wasm));
   const parsed = new Promise((resolve) => addEventListener("DOMContentLoaded", resolve));
-  if (isElsewhere) parsed.then(() => document.querySelectorAll(".first-frame").forEach((frame) => frame.remove()));
+  const remove = (selector) => document.querySelectorAll(selector).forEach((element) => element.remove());
+  // The header stays until the app has its own.
+  if (isElsewhere) parsed.then(() => remove(opensEmbed ? ".first-frame" : ".first-frame > :not(.bar)"));
 
   /** Where a link leads elsewhere, the first frame is on its scenario's own page: of that in somebody's frame, which may have
    * any size, the sentence. Of what is no scenario's, none is asked for. */
@@ -342,6 +395,7 @@
     // An embed plays from the start.
     const sentence = frame.querySelector(".narration");
     if (isFrame && sentence) sentence.textContent = sentence.dataset.start;
+    remove(".first-frame");
     delete root.dataset.elsewhere;
     root.lang = page.documentElement.lang;
     document.body.prepend(frame);
@@ -349,16 +403,16 @@
   }
 
   const ahead = Promise.all([module, preface(location.hash).catch(() => {})]);
-  async function compile(file) {
-    const response = await fetch(file, { priority: "low" });
-    if (!response.ok) throw new Error(`${file}: ${response.status}`);
+  async function compile(part) {
+    const response = await download(part, part.file, { priority: "low" });
+    if (!response.ok) throw new Error(`${part.file}: ${response.status}`);
     // A host that does not know WebAssembly's media type keeps a part from being compiled while it comes.
     if (response.headers.get("Content-Type") === "application/wasm") return WebAssembly.compileStreaming(response);
     return WebAssembly.compile(await response.arrayBuffer());
   }
   /** Resolves to a part's module, or to nothing if its download has failed; the next call then tries again. */
   function begin(part) {
-    part.module ??= ahead.then(() => compile(part.file)).catch(() => (part.module = undefined));
+    part.module ??= ahead.then(() => compile(part)).catch(() => (part.module = undefined));
     return part.module;
   }
 
@@ -366,11 +420,11 @@
   let rest;
   const arrivalsOfParts = new EventTarget();
 
-  // A part uses the memory and the tables of the rest by their names, and its functions by their places.
+  // A part uses the memory and the tables of the rest by their names, and functions by their slots.
   function enter(part, module) {
     if (part.isThere) return;
-    const get = (_, name) => rest[name] ?? rest.functions.get(+name);
-    new WebAssembly.Instance(module, { rest: new Proxy({}, { get }) });
+    const get = (_, name) => rest[name] ?? rest.table0.get(+name);
+    new WebAssembly.Instance(module, { _: new Proxy({}, { get }) });
     part.isThere = true;
     arrivalsOfParts.dispatchEvent(new Event("part"));
   }
@@ -404,37 +458,16 @@
     }
   }
 
-  // The browser waits meanwhile. A request that is waited for gives text only: this charset keeps every byte.
-  function enterNow(part) {
-    if (part.isThere) return;
-    const request = new XMLHttpRequest();
-    request.open("GET", part.file, false);
-    request.overrideMimeType("text/plain; charset=x-user-defined");
-    request.send();
-    if (request.status !== 200) throw new Error(`${part.file}: ${request.status}`);
-    enter(part, new WebAssembly.Module(Uint8Array.from(request.responseText, (letter) => letter.charCodeAt(0))));
-  }
-
-  // Rust cannot be suspended, so only a blocking dialog can offer to retry. A connection may fail once.
-  function insist(part) {
-    for (let failures = 0; ; failures += 1) {
-      try {
-        return enterNow(part);
-      } catch (error) {
-        if (failures > 0 && !confirm(`${unavailable()}${say(" Retry?", "是否重试？")}`)) throw error;
-      }
-    }
-  }
-
   // Input waits for the parts that handle it. These controls work without any, and a link loads its own.
-  const selfContained = `a[href], summary, #play, .transport > button, #scrubber, #show-steps, #show-timeline, #theme, #language, #search, .open-family,
-    .front :is(#proceed, [id^=try-]), #composed *, .first-frame *, #unavailable *, #updated *`;
+  const selfContained = `a[href], summary, #play, .transport > button, #scrubber, #show-steps, #theme, #language, #search, .open-family,
+    .front :is(#proceed, [id^=try-], #flow, #flow *, .live-menu *), #composed *, .first-frame *, #unavailable *, #updated *`;
   const controls = "button, input, select, textarea, label, svg, [tabindex='0']";
 
   /** The need of input to an element; nothing if it has none. */
   function needOf(element) {
     if (!rest || !element.closest?.(controls) || element.closest(selfContained)) return undefined;
-    return element.closest("[data-needs]")?.dataset.needs ?? "";
+    const named = element.closest("[data-needs]")?.dataset.needs;
+    return named === "timeline" ? named : ["later", named].join(" ").trim();
   }
 
   let isReplaying = false;
@@ -479,7 +512,7 @@
     const { type, target, key } = event;
     if (isReplaying || (type === "keydown" && /^(Tab|Shift|Control|Alt|Meta)$/.test(key))) return;
     const isShortcut = rest && key === "?" && target.id !== "search";
-    const need = touch?.need ?? needOf(target) ?? (isShortcut ? "" : undefined);
+    const need = touch?.need ?? needOf(target) ?? (isShortcut ? "later" : undefined);
     if (need === undefined || !(touch || input.mustHold(need))) return;
 
     event.stopImmediatePropagation();
@@ -510,7 +543,7 @@
     if (data.ask === "status") return source.postMessage({ faultline: 1, hasFailed: Boolean(document.querySelector("#failure, #unavailable, #updated")) }, "*");
     if (!rest) return;
     const hasLink = ["load", "return"].includes(data.do) && typeof data.link === "string" && data.link.length <= linkLengthMax;
-    const need = hasLink ? `#${data.link.replace(/#\?secret=.*/, "").split("#").pop()}` : "#";
+    const need = hasLink ? `#${data.link.replace(/#\?secret=.*/, "").split("#").pop()}` : "";
     if (!commands.mustHold(need)) return;
     event.stopImmediatePropagation();
     commands.hold(need, () => dispatchEvent(new MessageEvent("message", { data, origin, source })));
@@ -545,19 +578,19 @@
     dropped = event.dataTransfer?.files[0];
     if (!dropped) return;
     event.preventDefault();
-    if (rest && self === top) load("");
+    if (rest && self === top) load("later");
   });
   addEventListener("paste", ({ clipboardData }) => {
-    if (!rest || self !== top || has("") || !clipboardData?.files[0]) return;
+    if (!rest || self !== top || has("later") || !clipboardData?.files[0]) return;
     dropped = clipboardData.files[0];
-    load("");
+    load("later");
   });
 
   /** A frame only says what it uses. A page of this site that has it keeps that for offline use (static/offline.js). */
   function reportUsedFiles() {
     const channel = new BroadcastChannel("faultline-used");
     // The figure must also take input offline.
-    const forInput = figureList ? [] : wanted("").map(({ file }) => new URL(file, location).href);
+    const forInput = isComposed(location.hash) ? [] : wanted("later").map(({ file }) => new URL(file, location).href);
     const report = (entries) => channel.postMessage([...entries.map(({ name }) => name), ...forInput, new URL(".", keeper).href]);
     new PerformanceObserver((list) => report(list.getEntries())).observe({ type: "resource", buffered: true });
   }
@@ -565,14 +598,6 @@
   const mayKeep = parts.length > 0 && Boolean(keepers);
   if (mayKeep) whenPresent(started, () => (self === top ? import(new URL("offline.js", keeper)).catch(() => {}) : reportUsedFiles()));
 
-  /** A request that is waited for does not reach the service worker, so the parts that it has are loaded in advance. */
-  async function loadCachedParts() {
-    const cached = await Promise.all(parts.map(({ file }) => caches.match(file, { ignoreVary: true })));
-    const usable = parts.filter((part) => whole(part).every((needed) => cached[parts.indexOf(needed)]));
-    await attempt([...new Set(usable.flatMap(whole))], usable.length > 0);
-  }
-
-  let start;
   // What src/ui/chunks.rs calls.
   globalThis.faultlineParts = {
     /** The file that was dropped last, once. */
@@ -581,11 +606,10 @@
       dropped = undefined;
       return file;
     },
-    async load(need, exports) {
+    load(need, exports) {
       rest ??= exports;
-      start ??= mayKeep && isKept && self === top ? loadCachedParts().catch(() => {}) : Promise.resolve();
-      const [isLoaded] = await Promise.all([load(need), start]);
-      return isLoaded;
+      main.isThere = true;
+      return load(need);
     },
     has,
     whenLoaded: (need) => new Promise((resolve) => {
@@ -596,14 +620,14 @@
     }),
     scenarioCount: (id) => protocols.find(({ name }) => name === id)?.scenarios,
     reportFailure: (file) => void recover(file, false),
-    loadNow(number) {
-      styled();
-      try {
-        whole(parts[number]).forEach(insist);
-      } catch (error) {
-        recover(wasm);
-        throw Object.assign(new Error(error.message), { name: "MissingPart" });
+    /** Rust cannot wait in the middle of a call, or go on after this. The address has its state, apart from unsaved text. */
+    miss(number, slot) {
+      history.replaceState(history.state, "", `?missed=${[...missed, number]}${location.hash}`);
+      if (!hasUserText && !isReloading) {
+        isReloading = true;
+        location.reload();
       }
+      throw Object.assign(new Error(`${parts[number].name} is not loaded (slot ${slot})`), { name: "MissingPart" });
     },
   };
   wanted(location.hash || "#").forEach(begin);
@@ -620,9 +644,9 @@
 
   // Rust that panics stops for good, and says so only in the console.
   function stopped(error) {
+    if (isReloading) return;
     if (error?.name === "MissingPart") {
-      const english = "A part of the page could not be loaded. Please check the connection and reload: the address keeps your scenario.";
-      fail(english, "页面的一部分无法加载。请检查网络后重新加载：你的场景还在网址里。", error);
+      fail("Faultline must load more of itself. Copy any unsaved text, then reload.", "Faultline 需要加载更多内容。请先复制尚未保存的文本，再刷新页面。", error);
     }
     if (!(error instanceof WebAssembly.RuntimeError)) return;
     fail("Faultline stopped by a mistake of its own. Please reload the page.", "Faultline 自身出错，已经停止。请重新加载页面。", error);
@@ -637,8 +661,9 @@
 
   // Rust draws into the body, which the parser has yet to reach. Given the answer, the glue compiles while it downloads.
   parsed.then(() => {
-    (glue ? Promise.all([import(glue), module]) : Promise.resolve([faultline]))
-      .then(([page, module_or_path]) => page.default({ module_or_path }))
+    const starting = (glue ? Promise.all([import(glue), module]) : Promise.resolve([faultline]))
+      .then(([page, module_or_path]) => page.default({ module_or_path }));
+    (isElsewhere && glue ? announced(starting) : starting)
       .catch((error) => {
         if (isLeft) return addEventListener("pageshow", () => location.reload());
         // A frame without an origin, such as WordPress's, gets modules only from a host that allows every origin. The single file needs none.

@@ -1,5 +1,5 @@
 // Has the service worker (sw.js) keep this page for offline use, with all that it, its frames and its workers use. Some of
-// that bypasses the service worker: requests from before it took control, and blocking ones.
+// that bypasses the service worker: requests from before it took control.
 
 /** Only a release site has one. */
 export const version = document.querySelector("meta[name=faultline-version]")?.getAttribute("content");

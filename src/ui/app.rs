@@ -120,7 +120,7 @@ pub fn App() -> Html {
         if !is_embedded && let Some(stored) = environment::kept_in_tab(environment::EDITOR_KEY) {
             let dispatcher = dispatcher.clone();
             spawn_local(async move {
-                if chunks::load_input_handlers().await {
+                if chunks::load_named(&format!("later {stored}")).await {
                     figure::reopen(&dispatcher, &stored);
                 }
             });
@@ -284,12 +284,15 @@ fn key_listener(dispatcher: Dispatcher) -> EventListener {
         if environment::is_typing(event.target()) {
             return;
         }
+        let has_counterexample = dispatcher.state().player.saved_run.is_some();
         let with_control = event.ctrl_key() || event.meta_key();
         let action = match (event.key().as_str(), with_control) {
             ("?", false) => Action::Help(true),
             ("Escape", false) if close_site_menu() => return,
             // A handler that closed something else has prevented the default.
-            ("Escape", false) if !event.default_prevented() && !has_open_dialog() => Action::Explore(Command::Return),
+            ("Escape", false) if !event.default_prevented() && !has_open_dialog() && has_counterexample => {
+                Action::Explore(Command::Return)
+            }
             ("z", true) => Action::Undo,
             ("Z", true) | ("y", true) => Action::Redo,
             _ => return,

@@ -13,14 +13,15 @@
 //! | Input, and a host's command to an embed | `boot.js`, which holds the events and replays them in order |
 //! | A control that runs another protocol | likewise; it names the protocol in `data-needs` |
 //! | A view of other protocols | [`use_chunks`] |
+//! | Text that may name any protocol, such as a stored talk | [`load_for`] or [`load_named`] |
 //!
-//! Pointing at a control or a link, or focusing it, starts its download. While something waits, `boot.js` says so, and
-//! after a failure it offers to retry.
+//! Pointing at a control or a link, or focusing it, starts its download. While something waits, `boot.js` shows the
+//! progress, and after a failure it offers to retry.
 //!
-//! Any other call into an absent chunk blocks until it arrives, so timing never affects correctness.
+//! Rust cannot be suspended, so any other call into an absent chunk is a mistake, which fails the browser tests. The page
+//! then starts again from its address, with that chunk.
 //!
-//! Outside iframes, the service worker (`static/sw.js`) caches the files that were used. A blocking request bypasses it,
-//! so the app loads all cached chunks when it starts.
+//! Outside iframes, the service worker (`static/sw.js`) caches the files that were used.
 //!
 //! # Deployments
 //!
@@ -36,20 +37,26 @@
 //!   dropped anything, or if it was already reloaded.
 //! - For the app's worker, it offers a reload, and meanwhile searches on the main thread.
 
-use faultline_link::{Address, Route};
+use faultline_link::{Address, Route, packing};
 use faultline_protocol::Protocol;
+use faultline_protocol::scenario::SANDBOX_SUFFIX;
 use faultline_scenario::catalogue::scenarios_of;
+use faultline_scenario::link::Link;
+use faultline_scenario::program::{CODE, SOURCE_BYTES};
 use faultline_state::address::CATALOGUE;
 use js_sys::Promise;
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use yew::prelude::*;
 
-/// The name for every protocol.
-pub const WHOLE_CATALOGUE: &str = "*";
+/// Every protocol, with the code that handles input.
+pub const WHOLE_CATALOGUE: &str = "later *";
+/// All that a program can use, whatever is typed into it.
+pub const ANY_PROGRAM: &str = "later own";
+/// The page of an invalid link, behind which the front page's sandbox runs.
+const ERROR_PAGE: &str = "later front";
 
-// A `need` is a URL fragment with its `#`, or the names of chunks, protocols and scenarios, separated by spaces. Names
-// always include the code that handles input.
+// A `need` is a URL fragment with its `#`, or the names of chunks, protocols and scenarios, separated by spaces.
 #[wasm_bindgen]
 extern "C" {
     /// Resolves to true once the chunks have loaded, or to false if the user has given up.
@@ -63,55 +70,66 @@ extern "C" {
     /// The number of scenarios in a protocol's chunk, if the protocol has one.
     #[wasm_bindgen(js_namespace = faultlineParts, js_name = scenarioCount)]
     fn listed_scenario_count(protocol: &str) -> Option<usize>;
-    /// Loads a chunk synchronously, or throws an error that `static/boot.js` displays.
-    #[wasm_bindgen(js_namespace = faultlineParts, js_name = loadNow)]
-    fn load_now(number: usize, exports: &JsValue);
+    /// Throws, and starts the page again with this chunk.
+    #[wasm_bindgen(js_namespace = faultlineParts)]
+    fn miss(chunk: usize, slot: usize);
     /// Offers a reload if the site has been redeployed without this file.
     #[wasm_bindgen(js_namespace = faultlineParts, js_name = reportFailure)]
     pub fn report_failure(file: &str);
 }
 
-async fn request(need: &str) -> bool {
+/// Loads the chunks, protocols and scenarios that a text names. False if the user has given up.
+pub async fn load_named(need: &str) -> bool {
     JsFuture::from(load(need, &wasm_bindgen::exports())).await.is_ok_and(|is_loaded| is_loaded.is_truthy())
 }
 
-/// Loads the chunks that a URL fragment needs. False if the user has given up.
-pub async fn load_for(fragment: &str) -> bool {
-    // The error page suggests the nearest of all scenarios.
-    request(&format!("#{fragment}")).await && (!is_misspelt(fragment) || request(WHOLE_CATALOGUE).await)
-}
-
-/// Whether a link's ID begins like a protocol's scenarios, but is none of them. `boot.js` knows only the protocols.
-fn is_misspelt(fragment: &str) -> bool {
-    let address = Address::of(fragment);
-    let Ok(Route::Run(id)) = address.route() else { return false };
-    let id = id.text();
-    let mut is_named = false;
-    for protocol in CATALOGUE.protocols().filter(|protocol| id.starts_with(protocol.id())) {
-        if protocol.id() == id
-            || protocol.sandboxes().iter().any(|sandbox| sandbox.spec.id == id)
-            || scenarios_of(protocol).any(|listed| listed.scenario_spec.id == id)
-        {
-            return false;
-        }
-        is_named = true;
+/// Loads the chunks that a link needs, which may be a whole URL. False if the user has given up.
+pub async fn load_for(link: &str) -> bool {
+    let address = Address::of(link);
+    if !load_named(&format!("#{}", address.text())).await {
+        return false;
     }
-    is_named
+
+    // What follows cannot be told from the link's text alone.
+    let Ok(Route::Run(id)) = address.route() else { return true };
+    if is_misspelt(id.text()) {
+        // The error page suggests the nearest of all scenarios.
+        return load_named(WHOLE_CATALOGUE).await && load_named(ERROR_PAGE).await;
+    }
+    if let Some(need) = need_of_program(&address)
+        && !load_named(&need).await
+    {
+        return false;
+    }
+    has(ERROR_PAGE) || Link::read(link, CATALOGUE).is_ok() || load_named(ERROR_PAGE).await
 }
 
-/// Loads the searches for the main thread, which runs them only if there is no worker. False if the user has given up.
-pub async fn load_searches() -> bool {
-    request("searches").await
+/// Whether an ID begins like a protocol's scenarios, but is none of them. `boot.js` knows only the protocols.
+fn is_misspelt(id: &str) -> bool {
+    let mut named = CATALOGUE.protocols().filter(|protocol| id.starts_with(protocol.id())).peekable();
+    let has_id = |protocol: &'static dyn Protocol| {
+        if id.ends_with(SANDBOX_SUFFIX) {
+            return protocol.sandboxes().iter().any(|sandbox| sandbox.spec.id == id);
+        }
+        protocol.id() == id || scenarios_of(protocol).any(|listed| listed.scenario_spec.id == id)
+    };
+    named.peek().is_some() && !named.any(has_id)
 }
 
-/// Loads the code that handles input. False if the user has given up.
-pub async fn load_input_handlers() -> bool {
-    request("").await
+/// What a link's program needs beside the language: the engines, and the catalogue program whose labels a copy keeps.
+fn need_of_program(address: &Address) -> Option<String> {
+    let source = packing::unpack(address.value(CODE)?.text(), SOURCE_BYTES)?;
+    let labels = source
+        .lines()
+        .filter_map(|line| line.strip_prefix("# labels: "))
+        .filter_map(|id| CATALOGUE.protocol(id.trim()));
+    let names: Vec<&str> = labels.map(Protocol::id).chain(source.contains("Database").then_some("database")).collect();
+    (!names.is_empty()).then(|| names.join(" "))
 }
 
 /// Waits until the user's input has loaded the code that handles it.
 pub async fn input_handlers_loaded() {
-    drop(JsFuture::from(when_loaded("")).await);
+    drop(JsFuture::from(when_loaded("later")).await);
 }
 
 /// Loads the chunks, protocols and scenarios with these names, which are separated by spaces. True once they may be called.
@@ -122,7 +140,7 @@ pub fn use_chunks(names: Option<String>) -> bool {
     use_effect_with(names.filter(|_| !is_loaded), move |missing| {
         if let Some(names) = missing.clone() {
             spawn_local(async move {
-                if request(&names).await {
+                if load_named(&names).await {
                     rerender.force_update();
                 }
             });
@@ -136,8 +154,9 @@ pub fn scenario_count(protocol: &dyn Protocol) -> usize {
     listed_scenario_count(protocol.id()).unwrap_or_else(|| protocol.scenarios().len())
 }
 
-/// The fallback that a stub calls when its chunk has not been loaded. `xtask/wasm` finds this export by name.
+/// A stub calls this when its chunk has not been loaded. `xtask/wasm` finds this export by name.
 #[wasm_bindgen]
-pub fn load_chunk(number: usize) {
-    load_now(number, &wasm_bindgen::exports());
+pub fn load_chunk(chunk: usize, slot: usize) -> usize {
+    miss(chunk, slot);
+    slot
 }

@@ -24,7 +24,8 @@ use faultline_state::Theme;
 use faultline_state::live::words::STOP_FRAME;
 use faultline_text::Language;
 use wasm_bindgen::JsCast;
-use web_sys::{Element, Event, HashChangeEvent, HtmlElement, Performance, Storage, Url, Window};
+use wasm_bindgen_futures::JsFuture;
+use web_sys::{Element, Event, HashChangeEvent, HtmlElement, Performance, Response, Storage, Url, Window};
 
 /// The storage key of the picture that the user prefers.
 const PICTURE_KEY: &str = "faultline.picture";
@@ -134,6 +135,18 @@ pub fn page_of(folder: &str, language: Language) -> Option<String> {
     gloo::utils::document().query_selector("meta[name=faultline-pages]").ok()??;
     let under = if language == Language::English { "" } else { "zh/" };
     Some(file(&format!("{folder}/{under}")))
+}
+
+/// The site's version, if it is a release with its static pages.
+pub fn published_version() -> Option<String> {
+    let meta = |name| gloo::utils::document().query_selector(&format!("meta[name=faultline-{name}]")).ok().flatten();
+    meta("pages").and(meta("version"))?.get_attribute("content").filter(|version| !version.is_empty())
+}
+
+/// Fetches an asset. `None` unless the host has it.
+pub async fn fetch(name: &str) -> Option<Response> {
+    let response = JsFuture::from(window().fetch_with_str(&file(name))).await.ok()?;
+    response.dyn_into::<Response>().ok().filter(Response::ok)
 }
 
 /// The browser's font size relative to the default.

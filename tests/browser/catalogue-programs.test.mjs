@@ -20,8 +20,6 @@ test("the source is beside the run and follows the playhead, and a copy keeps th
     assert.deepEqual(await violations(page), []);
     await press(page, "Home");
     await page.locator(".cm-line.line-failed").first().waitFor({ state: "detached" });
-    const blocking = () => performance.getEntriesByType("resource").filter((it) => it.initiatorType === "xmlhttprequest").length;
-    assert.equal(await page.evaluate(blocking), 0, "a chunk was missing");
 
     await page.locator("#edit-copy").click();
     await address(page, /^#1\/own\?.*code=/);

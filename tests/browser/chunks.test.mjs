@@ -3,7 +3,7 @@
 import { test } from "node:test";
 import assert from "node:assert/strict";
 import { open, started } from "./lib/browser.mjs";
-import { blockedOn, chunkFiles, protocolFiles } from "./lib/chunks.mjs";
+import { chunkFiles, chunksAmong, protocolFiles } from "./lib/chunks.mjs";
 import { faultline } from "./lib/command.mjs";
 import { actions, address, follow, panel, press, question, section } from "./lib/laboratory.mjs";
 import { post } from "./lib/post.mjs";
@@ -11,16 +11,16 @@ import { concluded } from "./lib/search.mjs";
 import { browser, site } from "./lib/stage.mjs";
 import { idle, until } from "./lib/wait.mjs";
 
+const FRONT = ["live", "front", "locks", "redis-lock.sandbox"];
 const DIES = "1/2pc-coordinator-dies";
 
-/** Opens a link with nothing loaded in advance. The page must never block for a chunk. */
+/** Opens a link with nothing loaded in advance. */
 async function visiting(link, story, options = {}) {
   const visit = await open(browser, `${site.url}#${link}`, { reducedMotion: "reduce", picture: null, ...options });
   try {
     await started(visit.page);
     await story(visit.page, visit);
     await idle(visit.page);
-    assert.deepEqual(await blockedOn(visit.page), []);
     assert.deepEqual(visit.complaints.filter((complaint) => complaint.startsWith("Uncaught")), []);
   } finally {
     await visit.close();
@@ -71,6 +71,13 @@ const PAGES = [
   // Its operations are the same function as 2PC's.
   ["1/saga-money-spent", ".suggestions button"],
   [`${DIES}?utm_source=blog`, "#flow"],
+  ["1/2pc?crash=c@12ms&participants=2&t=3ms", "#flow"],
+  ["1/raft?crash=s1@300ms&restart=s1@1s&partition=s2/s3@2s+1s&picture=timeline", "#flow svg"],
+  ["1/load-balancer-ring-loses-a-provider?seed=3&picture=timeline", "#flow svg"],
+  [`${DIES}?picture=live&seed=7`, "#flow [data-node]"],
+  [`${DIES}?embed=1&only=messages`, "#flow"],
+  [`${DIES}?crash=nobody@1ms&embed=1`, ".trouble a.onward"],
+  ["1/raft-large-sandbox?embed=1&figure.hide=", ".trouble a.onward"],
   ["1/own", ".cm-editor"],
   ["1/sql", ".cm-editor"],
   ["1/history", "#own-history"],
@@ -85,10 +92,10 @@ const PAGES = [
   ["1/raft?nothing=1", ".trouble a.onward"],
 ];
 for (const [link, selector] of PAGES) {
-  test(`${link} opens without blocking`, () => visiting(link, (page) => page.locator(selector).first().waitFor()));
+  test(`${link} opens with its chunks`, () => visiting(link, (page) => page.locator(selector).first().waitFor()));
 }
 
-test("a search and a comparison with another protocol do not block", () =>
+test("a search and a comparison with another protocol wait for their chunks", () =>
   visiting(DIES, async (page) => {
     await page.locator("#default-search").click();
     await concluded(page);
@@ -108,15 +115,52 @@ test("the front page's lists load only the protocols that they show", () =>
     assert.deepEqual(requestedProtocols(visit).sort(), ["raft", "redis-lock", "saga"]);
   }));
 
-test("a query on the front page waits for the whole catalogue", () =>
-  visiting("", async (page) => {
+const corpora = ({ requests }) => requests.flatMap((request) => /\/search\/(en|zh)-[0-9a-f]+\.bin$/.exec(request)?.[1] ?? []);
+
+test("a query loads no protocol, and the index only in the languages of its reader and its letters", () =>
+  visiting("", async (page, visit) => {
     await page.locator("#search").pressSequentially("shop sql history");
     await page.locator("#search").fill("heuristic");
     await page.locator("a.entry .thumbnail").first().waitFor();
+    assert.deepEqual(corpora(visit), ["en"]);
+
+    await page.locator("#search").fill("空回滚");
+    await page.locator("a.entry[href='#1/tcc-try-lost']").waitFor();
+    assert.ok(corpora(visit).includes("zh"));
+    assert.deepEqual(chunksAmong(visit.requests).filter((name) => !FRONT.includes(name)), ["lookup"]);
   }));
 
-test("the front page's tries, and an embed's playback, need no further chunk", async () => {
-  const chunksOf = ({ requests }) => requests.filter((request) => /_\d+\.wasm$/.test(request));
+test("without its published files, a query gets the same results from the protocols", async () => {
+  const results = [];
+  for (const isPublished of [true, false]) {
+    await visiting("", async (page) => {
+      if (!isPublished) await refuse(page, "search/*");
+      await page.locator("#search").fill("redis 锁过期");
+      await page.locator("a.entry").last().locator(".thumbnail").waitFor();
+      await page.waitForFunction(() => !document.querySelector("a.entry .picture:empty"));
+      results.push(await page.locator("#topics > div").innerHTML());
+    });
+  }
+  assert.equal(results[0], results[1]);
+});
+
+test("a changed link shows the header and its progress before the app has arrived", async () => {
+  const { page, close } = await open(browser, "about:blank", { origins: [site.origin], picture: null });
+  const release = await withhold(page, "story");
+  await page.route("**/*_bg.wasm", (route) => page.locator("#loading progress[value]").waitFor().then(() => route.continue()));
+  await page.goto(`${site.url}#${DIES}?seed=7`);
+  await page.locator(".first-frame .bar:visible").waitFor();
+  await page.waitForFunction(() => document.querySelector("#loading progress")?.value > 0.5);
+  assert.ok((await page.locator("#loading progress").evaluate((bar) => bar.value)) < 1);
+
+  release();
+  await started(page);
+  assert.equal(await page.locator(".bar").count(), 1);
+  await close();
+});
+
+test("the front page's tries and faults, and an embed's playback, need no further chunk", async () => {
+  const chunksOf = ({ requests }) => chunksAmong(requests);
   await visiting("", async (page, visit) => {
     for (const id of ["proceed", "proceed", "try-2"]) {
       // A click that is retried scrolls, and the pointer would come to rest on a link.
@@ -124,7 +168,11 @@ test("the front page's tries, and an embed's playback, need no further chunk", a
       await page.locator(`#${id}`).click();
     }
     await page.locator("#try-2[aria-current]").waitFor();
-    assert.deepEqual(chunksOf(visit), []);
+    await page.locator(".live-shield").waitFor({ state: "hidden" });
+    await page.locator("#flow [data-node]").first().click();
+    await page.locator(".live-menu button:enabled").first().click();
+    await idle(page);
+    assert.deepEqual(chunksOf(visit), FRONT);
   });
   for (const keys of ["t=2ms&theme=dark&loop=1&readonly=1", "picture=steps&lang=zh", "play=1ms-3ms"]) {
     await visiting(`${DIES}?embed=1&${keys}`, async (page, visit) => {
@@ -135,7 +183,7 @@ test("the front page's tries, and an embed's playback, need no further chunk", a
       await page.locator("#play").click();
       await idle(page);
       assert.deepEqual(chunksOf(visit), before);
-      assert.ok(!before.some((request) => request.endsWith(chunkFiles().get("later"))));
+      assert.ok(!before.includes("later"));
     });
   }
 });
@@ -152,7 +200,7 @@ test("pointing at a link loads its protocol, and pointing at text loads nothing"
   visiting("", async (page, visit) => {
     await page.locator("h1.question").click();
     await idle(page);
-    assert.deepEqual(visit.requests.filter((request) => /_\d+\.wasm$/.test(request)), []);
+    assert.deepEqual(chunksAmong(visit.requests), FRONT);
     await page.locator("a[href='#1/raft-sandbox']").first().hover();
     await until(page, "the chunk is requested", () => requestedProtocols(visit).length > 0);
     assert.deepEqual(requestedProtocols(visit), ["raft"]);
@@ -218,16 +266,20 @@ test("a style sheet that fails can be retried", () =>
     await panel(page);
   }));
 
-test("a call that must block offers to retry, and says so if the user declines", async () => {
-  const visit = await open(browser, `${site.url}#${DIES}`, { reducedMotion: "reduce" });
+test("a call that comes too early starts the page again with its chunk, but spares typed text", async () => {
+  const visit = await open(browser, `${site.url}#${DIES}?seed=7`, { reducedMotion: "reduce" });
   const { page } = visit;
+  const miss = (name) => page.evaluate((number) => void setTimeout(() => window.faultlineParts.miss(number, 0)), [...chunkFiles().keys()].indexOf(name));
   await started(page);
-  await refuse(page, chunkFiles().get("raft"));
-  const answers = ["accept", "dismiss"];
-  page.on("dialog", (dialog) => dialog[answers.shift()]());
-  await page.evaluate((number) => setTimeout(() => window.faultlineParts.loadNow(number)), [...chunkFiles().keys()].indexOf("raft"));
-  await page.locator("#failure", { hasText: /part of the page could not be loaded/ }).waitFor();
-  assert.deepEqual(answers, []);
+  await Promise.all([page.waitForEvent("load"), miss("sql")]);
+  await started(page);
+  assert.equal(page.url(), `${site.url}#${DIES}?seed=7`);
+  assert.ok(chunksAmong(visit.requests).includes("sql"));
+
+  await page.dispatchEvent("body", "input");
+  await miss("shop");
+  await page.locator("#failure", { hasText: /Copy any unsaved text/ }).waitFor();
+  assert.equal(visit.misses.splice(0).length, 2);
   await visit.close();
 });
 
@@ -250,7 +302,6 @@ test("a touch that scrolls past an embed loads nothing, and its host's commands 
   release();
   await frame.locator("h1.question", { hasText: /third round/ }).waitFor();
   await frame.locator("#scrubber[aria-valuetext*='step 5 ']").waitFor();
-  assert.deepEqual(await blockedOn(frame), []);
   await visit.close();
   await blog.close();
 });

@@ -14,8 +14,6 @@ test("a deadlock's cycle is drawn, and its script is that of the command line", 
   visiting(deadlock, async (page) => {
     const panel = page.locator("#flow [data-panel=tables]");
     await panel.locator(".awaits.deadlocked").first().waitFor({ state: "attached" });
-    const blocking = () => performance.getEntriesByType("resource").filter((it) => it.initiatorType === "xmlhttprequest").length;
-    assert.equal(await page.evaluate(blocking), 0, "a chunk was missing");
     await press(page, "Home");
     await panel.locator(".awaits").first().waitFor({ state: "detached" });
 

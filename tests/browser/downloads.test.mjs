@@ -103,7 +103,7 @@ limit("a composed figure of the user's own program", { kilobytes: 3375, protocol
   await embedded(page, site, context, `<fault-line src="${site.url}#${link}"></fault-line>`);
 });
 
-limit("a composed figure of a catalogue program", { kilobytes: 1420, protocols: [] }, (page, site, context) =>
+limit("a composed figure of a catalogue program", { kilobytes: 1420, protocols: ["github-2018"] }, (page, site, context) =>
   embedded(page, site, context, `<fault-line src="${site.url}#1/github-2018-sandbox?figure.controls=tries"></fault-line>`));
 
 limit("the untouched front page", { kilobytes: 620, protocols: [], ...phone }, async (page, site) => {
@@ -111,7 +111,7 @@ limit("the untouched front page", { kilobytes: 620, protocols: [], ...phone }, a
   await started(page);
 });
 
-limit("the front page after a tap on a node", { kilobytes: 2215, protocols: ["redis-lock"], ...phone }, async (page, site) => {
+limit("the front page after a tap on a node", { kilobytes: 620, protocols: [], ...phone }, async (page, site) => {
   await page.goto(site.url);
   await started(page);
   const { x, y, width, height } = await page.locator("#flow").getByText("Storage", { exact: true }).boundingBox();
@@ -150,10 +150,11 @@ limit("the SQL page and its first answer", { kilobytes: 4690, protocols: [] }, a
   assert.match(await answer(page), /^Yes/);
 });
 
-const everyProtocol = [...protocolFiles().keys()];
-limit("the front page after a query in its search field", { kilobytes: 5285, protocols: everyProtocol }, async (page, site) => {
-  await page.goto(site.url);
-  await started(page);
-  await page.locator("#search").fill("heuristic");
-  await page.locator("a.entry").first().waitFor();
-});
+for (const [locale, query, kilobytes] of [["en", "heuristic", 1000], ["zh-CN", "启发式", 1000], ["zh-CN", "raft", 1300]]) {
+  limit(`the front page in ${locale} after a search for ${query}`, { kilobytes, protocols: [], locale }, async (page, site) => {
+    await page.goto(site.url);
+    await started(page);
+    await page.locator("#search").fill(query);
+    await page.locator("a.entry .thumbnail").first().waitFor();
+  });
+}

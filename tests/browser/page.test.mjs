@@ -3,16 +3,13 @@
 import { after, before, test } from "node:test";
 import assert from "node:assert/strict";
 import { launch, open, playing, started } from "./lib/browser.mjs";
-import { chunkFiles } from "./lib/chunks.mjs";
+import { chunkFiles, chunksAmong } from "./lib/chunks.mjs";
 import { playEvents } from "./lib/live.mjs";
 import { serve } from "./lib/server.mjs";
 import { fastForward, idle } from "./lib/wait.mjs";
 
 /** The most bytes for the static front page, which is complete without the app. */
 const STATIC_GZIP_BYTES_MAX = 50_000;
-
-/** The parts that the page loads later. */
-const laterParts = () => [...chunkFiles().values()];
 
 let browser;
 before(async () => {
@@ -56,13 +53,11 @@ test("the page's own policy forbids inline scripts where the host sends none", a
   }
 });
 
-test("the front page paints early, plays without a chunk, and arrives compressed", async (context) => {
+test("the front page paints early, plays with its own chunks, and arrives compressed", async (context) => {
   const site = await serve({ compress: true });
   try {
     const visit = await open(browser, "about:blank", { origins: [site.origin, "null"], reducedMotion: "no-preference" });
     const { page } = visit;
-    const parts = laterParts();
-    assert.ok(parts.length > 0, "the page is not divided");
     let release;
     const released = new Promise((resolve) => { release = resolve; });
     await page.route("**/*_bg.wasm", (route) => released.then(() => route.continue()));
@@ -71,7 +66,7 @@ test("the front page paints early, plays without a chunk, and arrives compressed
     const { gzip } = await site.weigh();
     context.diagnostic(`the static page: ${gzip} bytes with gzip`);
     assert.ok(gzip <= STATIC_GZIP_BYTES_MAX, `${gzip} bytes`);
-    parts.push(...(await page.evaluate(() => [...document.getElementById("later-styles").content.children].map((link) => link.getAttribute("href").slice(2)))));
+    const sheets = await page.evaluate(() => [...document.getElementById("later-styles").content.children].map((link) => link.getAttribute("href").slice(2)));
     release();
     await page.locator("#flow svg.paper[data-written]").waitFor();
     // The sandbox plays by itself, which must need no other chunk either.
@@ -80,7 +75,8 @@ test("the front page paints early, plays without a chunk, and arrives compressed
     await playEvents(page, 12);
     await idle(page);
     const isAskedFor = (file) => visit.requests.some((address) => address.endsWith(file));
-    assert.deepEqual(parts.filter(isAskedFor), []);
+    assert.deepEqual(sheets.filter(isAskedFor), []);
+    assert.deepEqual(chunksAmong(visit.requests), ["live", "front", "locks", "redis-lock.sandbox"]);
     assert.ok(site.requests.every((request) => request.encoding === "br"));
     visit.assertQuiet();
     await visit.close();
@@ -89,7 +85,6 @@ test("the front page paints early, plays without a chunk, and arrives compressed
   }
 });
 
-// A call into a part that is not there yet is served by a request for which the browser waits: there may be none.
 for (const [id, options] of [["2pc-coordinator-dies", {}], ["2pc-abort-overtakes-prepare", { locale: "zh-CN", viewport: { width: 360, height: 740 } }], ["3pc-all-yes", {}], ["redis-lock-calm?embed=1", {}]]) {
   test(`the first run of ${id} needs nothing that is meant for later`, async () => {
     const site = await serve();
@@ -102,8 +97,7 @@ for (const [id, options] of [["2pc-coordinator-dies", {}], ["2pc-abort-overtakes
         await fastForward(visit.page);
         await playing(visit.page, false);
       } else await visit.page.locator(".suggestions button").first().waitFor();
-      const all = await visit.page.evaluate(() => performance.getEntriesByType("resource").map(({ name, initiatorType }) => ({ name, initiatorType })));
-      assert.deepEqual(all.filter(({ initiatorType }) => initiatorType === "xmlhttprequest"), []);
+      assert.ok(!chunksAmong(visit.requests).includes("later"));
       visit.assertQuiet();
       await visit.close();
     } finally {

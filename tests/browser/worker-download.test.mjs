@@ -2,7 +2,7 @@
 
 import { test } from "node:test";
 import assert from "node:assert/strict";
-import { cachedFiles, chunkFiles } from "./lib/chunks.mjs";
+import { cachedFiles } from "./lib/chunks.mjs";
 import { laboratory } from "./lib/laboratory.mjs";
 import { answered, concluded } from "./lib/search.mjs";
 import { serve } from "./lib/server.mjs";
@@ -61,8 +61,8 @@ test("the first answer on the SQL page does not load the language", () =>
   onOwnSite("1/sql", async ({ page }, site) => {
     assert.match(await answer(page), /^Yes/);
     const paths = site.requests.map(({ path }) => path);
-    // The language's chunk has the same number in the page and in the worker.
-    const language = /_\d+\.wasm$/.exec(chunkFiles().get("language"))[0];
+    // It is the first of the worker's parts in xtask/wasm/parts.txt.
+    const language = "_0.wasm";
     assert.deepEqual(paths.filter((path) => isOfWorker(path) && path.endsWith(language)), []);
   }));
 

@@ -1,7 +1,8 @@
 //! Full-text search of the catalogue, in both languages.
 
 use faultline_catalogue::CATALOGUE;
-use faultline_index::lookup::{Coverage, Field, Indexer, Lookup, language_of};
+use faultline_index::lookup::{Corpus, Coverage, Field, Indexer, Lookup, Results, corpus, language_of, languages_for};
+use faultline_index::published::{pack, unpack};
 use faultline_index::subjects::numbered;
 use faultline_index::topics::topics;
 use faultline_scenario::catalogue::Catalogue;
@@ -9,18 +10,42 @@ use faultline_text::Language;
 use std::ops::ControlFlow;
 use std::sync::LazyLock;
 
-static LOOKUP: LazyLock<Lookup> = LazyLock::new(|| Lookup::of(Catalogue(CATALOGUE)));
+static CORPUS: LazyLock<Corpus> = LazyLock::new(|| corpus(Catalogue(CATALOGUE)));
+static ENGLISH: LazyLock<Lookup> = LazyLock::new(|| published(true, false));
+static CHINESE: LazyLock<Lookup> = LazyLock::new(|| published(false, true));
+static BOTH: LazyLock<Lookup> = LazyLock::new(|| published(true, true));
+
+/// As the page builds it from the site's files.
+fn published(has_english: bool, has_chinese: bool) -> Lookup {
+    let edition = |language| unpack(&pack(&CORPUS.edition(language))).expect("a readable file");
+    let english = has_english.then(|| edition(Language::English));
+    let chinese = has_chinese.then(|| edition(Language::SimplifiedChinese));
+    Lookup::of(Corpus::of_editions(english, chinese).expect("a language"))
+}
+
+/// The index of a reader who searches in their own language.
+fn lookup_for(query: &str) -> &'static Lookup {
+    match languages_for(query, language_of(query))[..] {
+        [Language::English] => &ENGLISH,
+        [Language::SimplifiedChinese] => &CHINESE,
+        _ => &BOTH,
+    }
+}
+
+fn search(query: &str) -> Results<'static> {
+    lookup_for(query).search(query)
+}
 
 fn found(query: &str) -> Vec<&'static str> {
-    LOOKUP.find(query).into_iter().map(|listed| listed.scenario_spec.id).collect()
+    lookup_for(query).find(query)
 }
 
 fn stops(query: &str) -> Vec<&'static str> {
-    LOOKUP.search(query).questions(language_of(query)).iter().filter_map(|it| it.stop).collect()
+    search(query).questions(language_of(query)).iter().filter_map(|it| it.stop).collect()
 }
 
 fn chapters(query: &str) -> Vec<String> {
-    LOOKUP.search(query).chapters(language_of(query)).iter().filter_map(|chapter| chapter.subject.chapter()).collect()
+    search(query).chapters(language_of(query)).iter().filter_map(|chapter| chapter.subject.chapter()).collect()
 }
 
 #[track_caller]
@@ -107,7 +132,7 @@ fn settings_answers_and_synonyms_are_searched() {
 
 #[test]
 fn a_match_of_all_words_outranks_a_keyword() {
-    let results = LOOKUP.search("zookeeper cloudflare");
+    let results = search("zookeeper cloudflare");
     assert!(results.matches.is_empty() && !results.related.is_empty(), "{}", results.summary());
     assert_top_result("raft cloudflare", "raft-broken-cable");
 }
@@ -117,7 +142,7 @@ fn every_match_has_an_excerpt_with_the_words_marked() {
     for (query, marked) in
         [("cloudflare", "Cloudflare"), ("lockWatchdogTimeout", "lockWatchdogTimeout"), ("哈希环", "哈希环")]
     {
-        let results = LOOKUP.search(query);
+        let results = search(query);
         assert!(!results.matches.is_empty(), "{query}");
         for hit in &results.matches {
             let reasons =
@@ -134,15 +159,15 @@ fn every_match_has_an_excerpt_with_the_words_marked() {
 fn a_follow_up_question_of_a_chapter_finds_its_scenario() {
     let chapter = &faultline_chapters::CHAPTERS[0];
     for follow_up in chapter.follow_ups {
-        let results = LOOKUP.search(&follow_up.better.en.split(' ').take(14).collect::<Vec<_>>().join(" "));
-        let hit = results.matches.iter().find(|hit| hit.listed.scenario_spec.id == follow_up.run);
+        let results = search(&follow_up.better.en.split(' ').take(14).collect::<Vec<_>>().join(" "));
+        let hit = results.matches.iter().find(|hit| hit.id == follow_up.run);
         assert!(hit.is_some(), "{}", follow_up.better);
     }
 }
 
 #[test]
 fn a_question_that_is_answered_already_comes_first() {
-    let first = |query: &str| Some(LOOKUP.search(query).questions(language_of(query)).first()?.question.text.clone());
+    let first = |query: &str| Some(search(query).questions(language_of(query)).first()?.question.text.clone());
     for (query, question) in [
         ("为什么要进行系统拆分", "为什么要进行系统拆分？代价是什么？"),
         ("柔性事务", "什么是刚性事务和柔性事务？"),
@@ -182,10 +207,10 @@ fn two_alternatives_find_what_compares_them() {
         ("round robin or consistent hashing", "load-balancing", "balancing"),
     ] {
         assert!(stops(query).contains(&stop), "{query}");
-        assert_eq!(LOOKUP.search(query).comparisons()[0].comparison, Some(comparison), "{query}");
+        assert_eq!(search(query).comparisons()[0].comparison, Some(comparison), "{query}");
     }
-    assert!(LOOKUP.search("compare").comparisons().len() > 10);
-    assert!(LOOKUP.search("tcc").comparisons().is_empty());
+    assert!(search("compare").comparisons().len() > 10);
+    assert!(search("tcc").comparisons().is_empty());
 }
 
 #[test]
@@ -197,11 +222,7 @@ fn a_question_of_the_interview_path_finds_its_stop() {
         ("RedLock 为什么有争议", "redlock"),
         ("缓存和数据库怎么保持一致", "cache-consistency"),
     ] {
-        assert_eq!(
-            LOOKUP.search(query).questions(language_of(query)).first().and_then(|it| it.stop),
-            Some(stop),
-            "{query}"
-        );
+        assert_eq!(search(query).questions(language_of(query)).first().and_then(|it| it.stop), Some(stop), "{query}");
     }
 }
 
@@ -212,14 +233,14 @@ fn a_question_in_everyday_words_has_closest_topics() {
         ("A 给 B 转账，两个人不在一个库，钱怎么不丢", "which-scheme"),
         ("ZK 的 leader 挂了怎么重新选", "zab"),
     ] {
-        let found = LOOKUP.search(query).closest_chapters(language_of(query));
+        let found = search(query).closest_chapters(language_of(query));
         assert!(found.iter().any(|it| it.subject.chapter().as_deref() == Some(chapter)), "{query}");
     }
 }
 
 #[test]
 fn chapters_that_only_share_words_follow_an_admission() {
-    let admits = |query: &&str| LOOKUP.search(query).admission().is_some();
+    let admits = |query: &&str| search(query).admission().is_some();
     assert!(
         ["消息积压了几百万条怎么处理", "Redis 集群的哈希槽是怎么回事", "RDB 和 AOF 的区别", "单点登录怎么实现"]
             .iter()
@@ -234,7 +255,7 @@ fn chapters_that_only_share_words_follow_an_admission() {
 fn a_related_word_is_a_match_only_where_a_text_has_it() {
     for topic in topics() {
         for word in topic.related {
-            let results = LOOKUP.search(word);
+            let results = search(word);
             assert!(topic.scenarios.iter().all(|id| found(word).contains(id)), "{word}");
             for hit in &results.matches {
                 let reasons =
@@ -245,7 +266,7 @@ fn a_related_word_is_a_match_only_where_a_text_has_it() {
             }
         }
     }
-    let results = LOOKUP.search("PBFT");
+    let results = search("PBFT");
     assert_eq!((results.matches.len(), &results.coverage), (0, &Coverage::Uncovered("PBFT".to_owned())));
     assert_eq!(results.summary().en, "No scenario covers “PBFT”. The closest is:");
 }
@@ -253,15 +274,15 @@ fn a_related_word_is_a_match_only_where_a_text_has_it() {
 #[test]
 fn common_questions_without_a_scenario_are_reported_as_not_covered() {
     for query in ["时间轮", "异地多活", "消息积压", "大 key", "write-through"] {
-        assert_eq!(LOOKUP.search(query).coverage, Coverage::Uncovered(query.to_owned()));
+        assert_eq!(search(query).coverage, Coverage::Uncovered(query.to_owned()));
     }
 }
 
 #[test]
 fn the_summary_names_what_was_not_found_as_typed() {
-    assert_eq!(LOOKUP.search("redlock submarine").coverage, Coverage::Missing(vec!["submarine".to_owned()]));
-    assert_eq!(LOOKUP.search("redlok").coverage, Coverage::Corrected("redlok".to_owned()));
-    assert_eq!(LOOKUP.search("redlock").coverage, Coverage::Exact);
+    assert_eq!(search("redlock submarine").coverage, Coverage::Missing(vec!["submarine".to_owned()]));
+    assert_eq!(search("redlok").coverage, Coverage::Corrected("redlok".to_owned()));
+    assert_eq!(search("redlock").coverage, Coverage::Exact);
 }
 
 #[test]
@@ -304,7 +325,7 @@ fn a_chapter_title_comes_first_with_its_answer() {
         let chapter = faultline_chapters::CHAPTERS.iter().find(|chapter| chapter.id == id).unwrap();
         for language in [Language::English, Language::SimplifiedChinese] {
             let title = subject.name.in_language(language);
-            let found = LOOKUP.search(title).chapters(language);
+            let found = search(title).chapters(language);
             let first = found.first().map(|first| (&*first.title.text, &*first.answer.text));
             assert_eq!(first, Some((title, chapter.answer.in_language(language))));
         }
@@ -334,7 +355,7 @@ fn a_part_of_a_title_or_a_question_around_one_finds_the_chapter() {
 #[test]
 fn a_product_name_beside_a_phrase_is_an_exact_match() {
     for query in ["kafka消息丢失", "seata 全局锁", "redis脑裂", "kafka message loss", "seata global lock"] {
-        assert_eq!(LOOKUP.search(query).coverage, Coverage::Exact, "{query}");
+        assert_eq!(search(query).coverage, Coverage::Exact, "{query}");
     }
 }
 
@@ -343,7 +364,7 @@ fn excerpts_are_in_the_language_of_the_reader() {
     let is_english_prose = |text: &str| [" the ", " is ", " and "].iter().any(|word| text.contains(word));
     for query in ["mysql", "mysql 幻读", "redis", "hash", "timeout", "lease", "宕机", "主从切换", "令牌桶和漏桶的区别"]
     {
-        let results = LOOKUP.search(query);
+        let results = search(query);
         for hit in results.matches.iter().chain(&results.related) {
             for reason in results.reasons(hit, Language::English) {
                 let text = reason.excerpt.text;
@@ -360,7 +381,7 @@ fn excerpts_are_in_the_language_of_the_reader() {
 #[test]
 fn notes_on_settings_are_not_quoted_for_a_question_that_prose_answers() {
     for query in ["令牌桶和漏桶的区别", "token bucket vs leaky bucket"] {
-        let results = LOOKUP.search(query);
+        let results = search(query);
         assert!(results.matches.len() > 1, "{query}");
         for reason in results.matches.iter().flat_map(|hit| results.reasons(hit, language_of(query))) {
             assert!(!matches!(reason.field, Field::Setting), "{query}: {}", reason.excerpt.text);
@@ -374,7 +395,7 @@ fn no_excerpt_of_a_setting_doubles_a_full_stop() {
     let ending_in_a_stop =
         parameters.filter(|parameter| parameter.help.zh.ends_with('。')).map(|parameter| parameter.key);
     for query in ending_in_a_stop.step_by(10).chain(["ngx_http_limit_req_module"]) {
-        let results = LOOKUP.search(query);
+        let results = search(query);
         for reason in results.matches.iter().take(5).flat_map(|hit| results.reasons(hit, Language::SimplifiedChinese)) {
             assert!(!reason.excerpt.text.contains("。。"), "{}", reason.excerpt.text);
         }
@@ -386,7 +407,7 @@ fn an_order_timeout_leads_to_closing_unpaid_orders() {
     for query in ["订单超时自动取消", "订单超时未支付怎么处理", "30分钟未支付自动取消", "how to cancel unpaid orders"]
     {
         assert!(found(query)[0].starts_with("database-unpaid-orders-"), "{query}");
-        assert!(!matches!(LOOKUP.search(query).coverage, Coverage::Uncovered(_)), "{query}");
+        assert!(!matches!(search(query).coverage, Coverage::Uncovered(_)), "{query}");
     }
 }
 
@@ -395,10 +416,10 @@ fn nothing_is_recommended_for_a_subject_that_no_scenario_comes_close_to() {
     for (query, subject) in
         [("聚簇索引 原理", "聚簇索引"), ("mysql 索引失效", "索引失效"), ("covering index cost", "covering index")]
     {
-        assert_eq!(LOOKUP.search(query).coverage, Coverage::Uncovered(subject.to_owned()));
+        assert_eq!(search(query).coverage, Coverage::Uncovered(subject.to_owned()));
         assert!(found(query).is_empty() && chapters(query).is_empty(), "{query}");
     }
-    let summary = LOOKUP.search("heuristic submarine").summary();
+    let summary = search("heuristic submarine").summary();
     assert_eq!(summary.en, "No scenario mentions “submarine”. These match only the other words:");
 }
 
@@ -499,7 +520,7 @@ fn a_sandbox_is_found_only_on_request() {
 
 #[test]
 fn an_index_built_in_steps_finds_the_same() {
-    let mut indexer = Indexer::new(Catalogue(CATALOGUE));
+    let mut indexer = Indexer::new(CORPUS.clone());
     let mut steps = 0;
     let lookup = loop {
         match indexer.step() {
@@ -511,5 +532,5 @@ fn an_index_built_in_steps_finds_the_same() {
         }
     };
     assert!(steps > 20, "only {steps} steps");
-    assert!(lookup.find("redis 锁过期").iter().map(|listed| listed.scenario_spec.id).eq(found("redis 锁过期")));
+    assert_eq!(lookup.find("redis 锁过期"), found("redis 锁过期"));
 }

@@ -4,7 +4,7 @@ use crate::builds::{self, Build};
 use crate::bundle::{self, Edition};
 use crate::process::{Outcome, root, run, say, target};
 use crate::tools::Program;
-use crate::{files, finish, minify, npm, optimiser};
+use crate::{files, finish, minify, npm};
 use std::path::{Path, PathBuf};
 
 pub fn dist() -> PathBuf {
@@ -14,16 +14,10 @@ pub fn dist() -> PathBuf {
 /// Builds the release site into `dist/`. The site map and oEmbed need `base`, the site's URL.
 pub fn build(base: Option<&str>) -> Outcome {
     say("Building the release site");
-    install_tools();
+    minify::install();
 
     builds::compile(&[Build::SiteTools, Build::Publisher, Build::ReleaseModules])?;
     assemble_release(Edition::Public { base })
-}
-
-/// Installs the tools that make a release smaller.
-pub fn install_tools() {
-    optimiser::install();
-    minify::install();
 }
 
 /// Turns the compiled modules into `dist/`, which a failed build leaves as it was.

@@ -8,7 +8,7 @@
 //! | `page`, `worker` | the release page; the release worker and the npm package |
 //! | `release`, `dist` | the installed and the published command line |
 //!
-//! The release page is optimised for size and the release worker for speed, with LTO, `wasm-opt` and esbuild.
+//! The release page is optimised for size and the release worker for speed, both with LTO.
 
 #[cfg(test)]
 mod tests;

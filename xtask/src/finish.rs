@@ -1,6 +1,6 @@
 //! The steps after bundling, for both `cargo xtask` and Trunk, which calls them as a hook.
 //!
-//! - A release is split into chunks (`split.rs`), optimised (`optimiser.rs`) and given its static pages (`xtask/publish`)
+//! - A release is split into chunks (`split.rs`) and given its static pages (`xtask/publish`)
 //!   and the manual (`xtask/manual`).
 //! - Under Trunk, a development build gets its static pages (`page_cache.rs`) and the manual.
 //! - The worker's files move into a folder named after their content, so that a browser never pairs the page with a cached
@@ -13,7 +13,7 @@ use crate::bundle::Edition;
 use crate::process::{Outcome, both, root, run, say, target};
 use crate::split::WORKER_LOADER;
 use crate::tools::Program;
-use crate::{build, directives, files, fonts, minify, optimiser, page_cache, source, split};
+use crate::{directives, files, fonts, minify, page_cache, source, split};
 use pulldown_cmark::{Options, Parser, html};
 use std::env;
 use std::path::{Path, PathBuf};
@@ -37,7 +37,7 @@ pub fn trunk_hook() -> Outcome {
         return write_manual(&staging, Some(Program::Faultline));
     }
 
-    build::install_tools();
+    minify::install();
     builds::compile(&[Build::SiteTools, Build::Publisher])?;
     finish(&staging, Edition::Public { base: env::var("FAULTLINE_BASE").ok().as_deref() })
 }
@@ -48,14 +48,7 @@ pub fn finish(staging: &Path, edition: Edition) -> Outcome {
 
     let worker = gather_worker(staging)?;
     if edition != Edition::Development {
-        let page = || {
-            let [page, figure] = split::split_page(staging)?;
-            both(|| optimiser::optimise_page(&page), || optimiser::optimise_page(&figure))
-        };
-        both(page, || {
-            split::split_worker(&worker)?;
-            optimiser::optimise_worker(&worker.join("worker_bg.wasm"))
-        })?;
+        both(|| split::split_page(staging), || split::split_worker(&worker))?;
     }
     name_worker(staging, &worker)?;
 

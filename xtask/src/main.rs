@@ -12,12 +12,10 @@ mod fonts;
 mod minify;
 mod minimum_rust;
 mod npm;
-mod optimiser;
 mod packages;
 mod page_cache;
 mod phases;
 mod process;
-mod record;
 mod runner;
 mod serve;
 mod server;
@@ -65,10 +63,8 @@ cargo xtask test browser [<file>…]
     Runs only the browser tests of the release site: all, or the named files.
 cargo xtask bench [<file>…]
     Measures frames, loading and searches in a browser (tests/browser/measured/).
-cargo xtask record
-    Checks the list of lazily loaded modules against initial loads in a browser (docs/internals/decisions/0004-code-splitting.md).
 cargo xtask install
-    Installs the WebAssembly target, wasm-opt, esbuild and the browser tests' npm packages. It installs no system package.";
+    Installs the WebAssembly target, esbuild and the browser tests' npm packages. It installs no system package.";
 
 fn main() -> ExitCode {
     let arguments: Vec<String> = std::env::args().skip(1).collect();
@@ -100,10 +96,9 @@ fn dispatch(arguments: &[&str]) -> Outcome {
         ["test", words @ .., "--no-run"] => Selection::parse(words)?.prepare().inspect(|()| phases::print()),
         ["test", words @ ..] => Selection::parse(words)?.run(),
         ["bench", files @ ..] => test::bench(files),
-        ["record"] => record::record(),
         ["install"] => {
             tools::install_target()?;
-            build::install_tools();
+            minify::install();
             browser::install_node_packages()
         }
         ["finish"] => finish::trunk_hook(),

@@ -1,4 +1,4 @@
-//! Minifies the release site's scripts and style sheets with esbuild. Like `wasm-opt`, it comes from npm and is optional.
+//! Minifies the release site's scripts and style sheets with esbuild. It comes from npm and is optional.
 
 use crate::files;
 use crate::process::{Outcome, command, find, run, say};

@@ -10,7 +10,7 @@ use crate::server::Server;
 use crate::suites::{self, Check, JOURNEYS, MEASURED, SITE, SMOKE, Tests};
 use crate::tally::Skips;
 use crate::tools::Program;
-use crate::{browser, build, files, minimum_rust, npm, packages, phases, servers, trunk};
+use crate::{browser, build, files, minify, minimum_rust, npm, packages, phases, servers, trunk};
 use std::env;
 use std::path::PathBuf;
 
@@ -113,7 +113,7 @@ impl Selection {
 
         // These need npm, which may only just have been installed.
         if !self.files.is_empty() {
-            build::install_tools();
+            minify::install();
         }
         if suites::need_package(&self.files) {
             browser::install_generators()?;

@@ -4,7 +4,7 @@ use super::options;
 use super::{Conclusion, Failure, help};
 use clap::{Arg, ArgAction, Command};
 use faultline_export::json::text;
-use faultline_index::lookup::{Chapter, Coverage, Field, Hit, Lookup, Reason, language_of};
+use faultline_index::lookup::{Chapter, Coverage, Field, Hit, Lookup, Reason, corpus, language_of};
 use faultline_protocol::Expected;
 use faultline_scenario::catalogue::{Catalogue, Listed};
 use faultline_text::Text;
@@ -53,7 +53,7 @@ pub(super) fn find(
     as_json: bool,
     out: &mut dyn Write,
 ) -> Result<Conclusion, Failure> {
-    let lookup = Lookup::of(catalogue);
+    let lookup = Lookup::of(corpus(catalogue));
     let results = lookup.search(words);
     let matches = &results.matches;
     let related = &results.related;
@@ -67,12 +67,12 @@ pub(super) fn find(
             _ => "exact",
         };
         let hits = matches.iter().map(|hit| (hit, kind)).chain(related.iter().map(|hit| (hit, "related")));
-        let entries = hits.map(|(hit, kind)| {
+        let entries = hits.filter_map(|(hit, kind)| {
             let reason = |Reason { field, excerpt }: Reason| json!({ "field": field.key(), "excerpt": excerpt.text });
-            let mut entry = to_json(hit.listed);
+            let mut entry = to_json(catalogue.find(hit.id)?);
             entry["match"] = kind.into();
             entry["reasons"] = reasons(hit).into_iter().map(reason).collect();
-            entry.to_string()
+            Some(entry.to_string())
         });
         writeln!(out, "[\n{}\n]", entries.collect::<Vec<_>>().join(",\n"))?;
         return Ok(Conclusion::Done);
@@ -109,13 +109,13 @@ pub(super) fn find(
     } else if results.coverage != Coverage::Exact {
         writeln!(out, "{}", say(&results.summary()))?;
     }
-    let width = matches.iter().chain(related).map(|hit| hit.listed.scenario_spec.id.len()).max().unwrap_or(0);
+    let width = matches.iter().chain(related).map(|hit| hit.id.len()).max().unwrap_or(0);
     for (index, hit) in matches.iter().chain(related).enumerate() {
         if index > 0 && index == matches.len() {
             writeln!(out, "\n{}", say(&Text::new("Related:", "相关场景：")))?;
         }
-        let id = hit.listed.scenario_spec.id;
-        let question = say(&hit.listed.scenario_spec.question);
+        let id = hit.id;
+        let question = say(&hit.question);
         writeln!(out, "{id:<width$}  {question}")?;
         // The line above already shows a match in the question.
         for Reason { field, excerpt } in reasons(hit).into_iter().filter(|it| !matches!(it.field, Field::Question)) {

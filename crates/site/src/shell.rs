@@ -21,8 +21,7 @@ const FIRST_FRAME: (&str, &str) = ("    <!-- The first frame. -->\n", "    <!-- 
 const PREVIEW: (&str, &str) = ("<!--preview-->", "<!--/preview-->");
 
 const CHUNKS: &str = "name=\"faultline-parts\" content=\"";
-/// Those of a composed embed, which only the front page's file can be.
-const FIGURE_CHUNKS: &str = "<meta name=\"faultline-figure-parts\" content=\"";
+const VERSION: &str = "name=\"faultline-version\" content=\"";
 const SOURCE: &str = "id=\"faultline-source\" content=\"";
 const BODY: &str = "<body>\n";
 
@@ -41,21 +40,19 @@ impl Shell {
             .map_err(|error| Failure::Input(format!("pages: {} cannot be read: {error}", index.display())))?;
         let mut page = without_first_frame(&page);
 
-        // The build names a protocol's chunk after its folder, but links name the protocol by its ID. The front page
+        // The build names a protocol's chunks after its folder, but links name the protocol by its ID. The front page
         // shows its number of scenarios without loading it.
         let renamed = |chunk: &str| {
-            let (name, needs) = chunk.split_at(chunk.find('+').unwrap_or(chunk.len()));
-            let protocol = catalogue.0.iter().find(|protocol| protocol.folder() == name);
-            match protocol {
-                Some(protocol) => format!("{}:{}{needs}", protocol.id(), protocol.scenarios().len()),
+            let (name, rest) = chunk.split_at(chunk.find(['.', '=']).unwrap_or(chunk.len()));
+            match catalogue.0.iter().find(|protocol| protocol.folder() == name) {
+                Some(protocol) if rest.starts_with('.') => format!("{}{rest}", protocol.id()),
+                Some(protocol) => format!("{}:{}{rest}", protocol.id(), protocol.scenarios().len()),
                 None => chunk.to_owned(),
             }
         };
-        for meta in [CHUNKS, FIGURE_CHUNKS] {
-            let listed = between(&page, meta, "\"")?;
-            let chunks: Vec<String> = listed[meta.len()..listed.len() - 1].split(' ').map(renamed).collect();
-            page = page.replace(listed, &format!("{meta}{}\"", chunks.join(" ")));
-        }
+        let listed = between(&page, CHUNKS, "\"")?;
+        let chunks: Vec<String> = listed[CHUNKS.len()..listed.len() - 1].split(' ').map(renamed).collect();
+        page = page.replace(listed, &format!("{CHUNKS}{}\"", chunks.join(" ")));
 
         let opening = catalogue.opening().map(|listed| format!("{SCENARIOS}/{}/", listed.scenario_spec.id));
         Ok(Shell { page, folder: folder.to_owned(), opening })
@@ -63,8 +60,17 @@ impl Shell {
 
     /// The URL of the source code, if the build was given one.
     pub fn source(&self) -> Option<&str> {
-        let (url, _) = self.page.split_once(SOURCE)?.1.split_once('"')?;
-        Some(url).filter(|url| !url.is_empty())
+        self.meta(SOURCE)
+    }
+
+    /// Only a release has one.
+    pub(crate) fn version(&self) -> Option<&str> {
+        self.meta(VERSION)
+    }
+
+    fn meta(&self, start: &str) -> Option<&str> {
+        let (content, _) = self.page.split_once(start)?.1.split_once('"')?;
+        Some(content).filter(|content| !content.is_empty())
     }
 
     pub(crate) fn front_page(&self, frames: &Markup, base: Option<&str>) -> Result<String, Failure> {
@@ -104,7 +110,6 @@ impl Shell {
             &[
                 ("<link rel=\"modulepreload\"", "<link rel=\"modulepreload\" fetchpriority=\"low\""),
                 (between(&self.page, "<meta name=\"description\"", "/>")?, ""),
-                (between(&self.page, FIGURE_CHUNKS, "/>")?, ""),
                 ("<html lang=\"en\">", &format!("<html lang=\"{}\">", edition.tag)),
                 ("=\"./", &format!("=\"{up}")),
             ],

@@ -8,8 +8,12 @@ use crate::{chapters, course, front, interview, parallel, scenario};
 use faultline_chapters::CHAPTERS;
 use faultline_figure::ShownRun;
 use faultline_index::front::{COURSE_FOLDER, INTERVIEW_FOLDER};
+use faultline_index::lookup;
+use faultline_index::published::{corpus_file, pack, summary_file};
 use faultline_picture::thumbnail::Thumbnail;
 use faultline_scenario::catalogue::{Catalogue, Listed};
+use faultline_state::run_summary::RunSummary;
+use faultline_text::Language;
 use std::collections::BTreeMap;
 use std::path::Path;
 
@@ -33,6 +37,7 @@ pub fn write_with(
         if catalogue.opening().is_some_and(|opening| opening.scenario_spec.id == listed.scenario_spec.id) {
             site.front()?;
         }
+        site.summary(listed, &run)?;
         site.scenario(listed, &run).map(|files| (files, run))
     };
 
@@ -52,6 +57,7 @@ pub fn write_with(
     })?;
     site.course()?;
     site.interview()?;
+    site.search()?;
     if let Some(base) = base {
         save(&folder.join("sitemap.xml"), &site_map(catalogue, base))?;
     }
@@ -128,6 +134,24 @@ impl<'a> Site<'a> {
 
     fn interview(&self) -> Result<usize, Failure> {
         self.save(&interview::files(self.catalogue, &self.shell, self.base)?)
+    }
+
+    /// Only a release has the search's files. Any other page has all protocols, and computes the same.
+    fn search(&self) -> Result<(), Failure> {
+        let Some(version) = self.shell.version() else { return Ok(()) };
+        let corpus = lookup::corpus(self.catalogue);
+        for language in [Language::English, Language::SimplifiedChinese] {
+            save(&self.folder.join(corpus_file(language, version)), pack(&corpus.edition(language)))?;
+        }
+        for listed in self.catalogue.sandboxes() {
+            self.summary(listed, &ShownRun::of(listed.scenario()))?;
+        }
+        Ok(())
+    }
+
+    fn summary(&self, listed: Listed, run: &ShownRun) -> Result<(), Failure> {
+        let Some(version) = self.shell.version() else { return Ok(()) };
+        Ok(save(&self.folder.join(summary_file(listed.scenario_spec.id, version)), pack(&RunSummary::of(run)))?)
     }
 
     fn save(&self, files: &[(String, String)]) -> Result<usize, Failure> {

@@ -16,8 +16,7 @@ const INDEX: &str = r#"<!DOCTYPE html>
     <title>Faultline</title>
     <meta name="description" content="The app." />
     <meta name="faultline-source" id="faultline-source" content="" />
-    <meta name="faultline-parts" content="linked locks/redis_lock+0" />
-    <meta name="faultline-figure-parts" content="linked locks/redis_lock+0+2 locks/redis_lock.sandbox" />
+    <meta name="faultline-parts" content="locks/redis_lock.sandbox=9 locks/redis_lock=5+0" />
     <link rel="stylesheet" href="./faultline-0.css"/>
     <link rel="modulepreload" href="./page-0.js" />
     <link rel="icon" href="./icon-0.svg"/>
@@ -65,7 +64,7 @@ fn the_index_is_idempotent() {
     let index = built.read("index.html");
     assert_eq!(index.matches("class=\"app first-frame\"").count(), 2);
     let count = ALL.protocol("redis-lock").unwrap().scenarios().len();
-    assert!(index.contains(&format!("content=\"linked redis-lock:{count}+0\"")), "{index}");
+    assert!(index.contains(&format!("content=\"redis-lock.sandbox=9 redis-lock:{count}=5+0\"")), "{index}");
     assert_eq!(built.read("first.css"), SHEETS);
     write_page(ALL, &built.0, "index").unwrap();
     assert_eq!(built.read("index.html"), index);

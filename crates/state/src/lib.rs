@@ -39,6 +39,7 @@ pub mod presenting;
 pub mod program;
 mod reduce;
 pub mod resolved;
+pub mod run_summary;
 pub mod scheduling;
 pub mod selection;
 pub mod sentence;

@@ -8,9 +8,10 @@ use faultline_scenario::run::PropertyVerdict;
 use faultline_scenario::untriggered::untriggered;
 use faultline_sim::trace::EventIndex;
 use faultline_text::Text;
+use serde::{Deserialize, Serialize};
 
 /// The status of a property.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum PropertyStatus {
     Violated,
     /// A liveness property that is unmet at the end of the run.

@@ -1,9 +1,9 @@
 // Loads the worker's chunks on demand. The build prepends this to the worker's loader script.
 
-/** @typedef {WebAssembly.Exports & { functions: WebAssembly.Table }} MainExports */
+/** @typedef {WebAssembly.Exports & { table0: WebAssembly.Table }} MainExports */
 
-/** @type {number[][]} The dependencies of each chunk, filled in by the build. */
-const needs = [];
+/** @type {number[][]} The bases of each chunk, filled in by the build. */
+const bases = [];
 /** @type {Set<number>} */
 const loaded = new Set();
 /** Tells `static/boot.js` which files to keep for offline use. The service worker may not have seen them. */
@@ -11,7 +11,7 @@ const usedFiles = new BroadcastChannel("faultline-used");
 
 /** @param {number} number */
 function download(number) {
-  // Protocols are called synchronously. Unlike a page's, a worker's blocking requests reach the service worker.
+  // Rust cannot wait in the middle of a call. This blocks only the worker, and reaches the service worker.
   const request = new XMLHttpRequest();
   request.open("GET", `worker_${number}.wasm`, false);
   request.responseType = "arraybuffer";
@@ -41,13 +41,14 @@ function downloadWithRetry(number) {
  * @param {MainExports} main
  */
 function faultlineLoadChunk(number, main) {
-  // A chunk imports the memory and the tables by name, and functions by their index in a table.
+  if (loaded.has(number)) return;
+  for (const base of bases[number]) faultlineLoadChunk(base, main);
+
+  // A chunk imports the memory and the tables by name, and functions by their slots.
   /** @type {ProxyHandler<WebAssembly.ModuleImports>} */
-  const handler = { get: (_, name) => main[String(name)] ?? main.functions.get(Number(name)) };
-  for (const chunk of [...needs[number], number].filter((chunk) => !loaded.has(chunk))) {
-    new WebAssembly.Instance(downloadWithRetry(chunk), { rest: new Proxy({}, handler) });
-    loaded.add(chunk);
-  }
+  const handler = { get: (_, name) => main[String(name)] ?? main.table0.get(Number(name)) };
+  new WebAssembly.Instance(downloadWithRetry(number), { _: new Proxy({}, handler) });
+  loaded.add(number);
 }
 
 Object.assign(globalThis, { faultlineLoadChunk });

@@ -9,8 +9,9 @@ extern "C" {
     fn load(number: usize, exports: &JsValue);
 }
 
-/// Called by a stub whose chunk has not been loaded. `xtask/wasm` finds this export by name.
+/// Called by a stub whose chunk has not been loaded, which then calls through the slot. `xtask/wasm` finds this export by name.
 #[wasm_bindgen]
-pub fn load_chunk(number: usize) {
+pub fn load_chunk(number: usize, slot: usize) -> usize {
     load(number, &wasm_bindgen::exports());
+    slot
 }

@@ -39,7 +39,7 @@ fn card(app: &AppContext, run: &Shared<ShownRun>, picture: &Rc<Thumbnail>) -> Ht
     });
     html! {
         <figure key={run.digest.to_string()}>
-            { thumbnail(picture) }
+            { thumbnail(picture.paths()) }
             <figcaption>{ name }</figcaption>
             <span>
                 <button class="quiet" onclick={reopen}>{ app.text(&words::REOPEN) }</button>

@@ -14,9 +14,8 @@ use super::environment;
 use super::style_sheet::style_sheet;
 use check::{Check, CheckStatus, use_check};
 use faultline_export::history::CONFIGURATIONS_MAX;
-use faultline_state::address::HISTORY;
+use faultline_text::Text;
 use faultline_text::say;
-use faultline_text::{Language, Text};
 use input::Input;
 use result::CheckResult;
 use std::rc::Rc;
@@ -33,19 +32,6 @@ pub fn page(app: &AppContext, packed: &Rc<str>) -> Html {
 
 pub fn is_shown() -> bool {
     environment::element(ID).is_some()
-}
-
-/// Whether a search query should suggest this page.
-pub fn matches_query(query: &str) -> bool {
-    let query = query.to_ascii_lowercase();
-    ["histor", "lineari", "jepsen", "knossos", "maelstrom", "porcupine", "历史", "线性"]
-        .iter()
-        .any(|word| query.contains(word))
-}
-
-pub fn search_link(language: Language) -> Html {
-    let label = Text::new("Check your own history for linearizability", "检查你自己的历史记录是否线性一致");
-    html! { <p><a class="onward" href={format!("#{HISTORY}")}>{ label.in_language(language) }</a></p> }
 }
 
 #[derive(Clone, PartialEq, Properties)]

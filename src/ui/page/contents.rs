@@ -3,13 +3,13 @@
 //! The header of a static page links to the search field with `?search`. The history entry keeps the query, so Back
 //! returns to the results. If nothing at all is found, the page lists the topics.
 //!
-//! The index is built on the first search, in steps between keystrokes. It needs every protocol's chunk.
+//! The index is built on the first search, in steps between keystrokes.
 
 use super::all_scenarios::all_scenarios;
 use super::catalogue::search_results::SearchResults;
 use super::subjects::{families, jump_links, listed_ids};
 use super::visited::Visited;
-use crate::ui::chunks::{WHOLE_CATALOGUE, use_chunks};
+use crate::ui::chunks::use_chunks;
 use crate::ui::context::Dispatcher;
 use crate::ui::environment;
 use faultline_index::front::{SOUGHT, TOPICS};
@@ -42,7 +42,7 @@ pub fn Contents(contents: &ContentsProps) -> Html {
     let query = use_state_eq(environment::kept_query);
     let opened = use_state_eq(|| OPENED.get());
     let visited = use_memo((), |()| Visited::stored());
-    let has_results = use_chunks((!query.is_empty()).then(|| format!("lookup {WHOLE_CATALOGUE}")));
+    let has_results = use_chunks((!query.is_empty()).then(|| "lookup".to_owned()));
     let has_subject = use_chunks(contents.unfolded.subject.and_then(listed_ids));
     let has_protocol = use_chunks(contents.unfolded.protocol.map(str::to_owned));
     let field = use_node_ref();

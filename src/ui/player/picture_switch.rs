@@ -29,7 +29,8 @@ fn PictureSwitch(AppProps { app }: &AppProps) -> Html {
         });
         let name = app.text(&name);
         html! {
-            <button id={format!("show-{}", picture.word())} aria-label={name.clone()} title={name.clone()} aria-pressed={(picture == shown).to_string()} {onclick}>
+            <button id={format!("show-{}", picture.word())} aria-label={name.clone()} title={name.clone()} aria-pressed={(picture == shown).to_string()}
+                data-needs={(picture == Picture::Timeline).then_some("timeline")} {onclick}>
                 { icon(sign) }<span>{ name }</span>
             </button>
         }

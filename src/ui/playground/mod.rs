@@ -21,6 +21,7 @@ mod pane;
 pub mod source;
 mod workspace;
 
+use super::chunks::{ANY_PROGRAM, use_chunks};
 use super::context::{AppContext, AppProps};
 use super::page::scenario::{embed, screen};
 use super::style_sheet::style_sheet;
@@ -38,6 +39,9 @@ const FOREIGN: Text =
 /// The only entry from the scenario's page, so that the rest stays out of the initial load.
 #[component]
 pub fn Playground(AppProps { app }: &AppProps) -> Html {
+    // A catalogue program becomes a copy without a link being followed.
+    let is_editable = !app.state.frame.embedded && !app.state.frame.read_only;
+    use_chunks(is_editable.then(|| ANY_PROGRAM.to_owned()));
     html! {
         <>
             { style_sheet("playground") }

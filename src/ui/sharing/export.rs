@@ -14,7 +14,7 @@ use gloo::timers::callback::Timeout;
 use js_sys::{Array, Uint8Array};
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::JsFuture;
-use web_sys::{Blob, BlobPropertyBag, HtmlElement, Response, Url};
+use web_sys::{Blob, BlobPropertyBag, HtmlElement, Url};
 use yew::{AttrValue, Callback};
 
 /// The PNG's pixel ratio, which is sharp on most screens.
@@ -151,9 +151,7 @@ async fn single_file(request: &ExportRequest, language: Language) -> ExportStatu
 
 /// Fetches an asset as text.
 pub(super) async fn fetched(name: &str) -> Option<String> {
-    let response = JsFuture::from(environment::window().fetch_with_str(&environment::file(name))).await.ok()?;
-    let response = response.dyn_into::<Response>().ok().filter(Response::ok)?;
-    JsFuture::from(response.text().ok()?).await.ok()?.as_string()
+    JsFuture::from(environment::fetch(name).await?.text().ok()?).await.ok()?.as_string()
 }
 
 /// The single-file build, and its placeholder for the link (xtask/publish/src/single.rs).

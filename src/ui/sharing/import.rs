@@ -2,6 +2,7 @@
 //! program or a diagram in the playground, and SQL or a server's log on the SQL page.
 
 use super::exporter::{Reply, submit};
+use crate::ui::chunks::{self, ANY_PROGRAM};
 use crate::ui::context::Dispatcher;
 use crate::ui::environment::{self, window};
 use crate::ui::{history, playground, sql};
@@ -56,12 +57,12 @@ pub fn install(dispatcher: &Dispatcher) {
 fn open(dispatcher: &Dispatcher, file: File) {
     let name = file.name().to_ascii_lowercase();
     if name.ends_with(".py") {
-        return playground::file::open(dispatcher, file);
+        return open_with(playground::file::open, ANY_PROGRAM, dispatcher, file);
     }
     // Elsewhere, such a file may be a history.
     let is_log = name.ends_with(".log") || name.ends_with(".txt");
     if name.ends_with(".sql") || (is_log && environment::element(sql::PAGE_ID).is_some()) {
-        return sql::open_file(dispatcher, file);
+        return open_with(sql::open_file, "sql", dispatcher, file);
     }
     let may_be_diagram = playground::file::may_be_diagram(&name);
     let dispatcher = dispatcher.clone();
@@ -79,17 +80,31 @@ fn open(dispatcher: &Dispatcher, file: File) {
                 dispatcher.emit(Action::Say(REOPENED));
             }
             // Unless it was exported with its link.
-            Some(Reply::History | Reply::Refused(_)) if may_be_diagram => playground::file::open(&dispatcher, file),
+            Some(Reply::History | Reply::Refused(_)) if may_be_diagram => {
+                open_with(playground::file::open, ANY_PROGRAM, &dispatcher, file)
+            }
             // PostgreSQL's log in JSON looks like a history.
-            Some(Reply::History) if mentions("\"error_severity\"") => sql::open_file(&dispatcher, file),
+            Some(Reply::History) if mentions("\"error_severity\"") => {
+                open_with(sql::open_file, "sql", &dispatcher, file)
+            }
             Some(Reply::Refused(_)) if (is_log && !history::is_shown()) || mentions("deadlock") => {
-                sql::open_file(&dispatcher, file);
+                open_with(sql::open_file, "sql", &dispatcher, file);
             }
             Some(Reply::History) => history::open_file(file),
             // The history page gives a more specific error.
             Some(Reply::Refused(_)) if history::is_shown() => history::open_file(file),
             Some(Reply::Refused(message) | Reply::Failed(message)) => dispatcher.emit(Action::Say(message)),
             Some(Reply::Made(_)) | None => {}
+        }
+    });
+}
+
+/// Passes a file to a page's reader once its chunks have loaded.
+fn open_with(read: fn(&Dispatcher, File), need: &'static str, dispatcher: &Dispatcher, file: File) {
+    let dispatcher = dispatcher.clone();
+    spawn_local(async move {
+        if chunks::load_named(need).await {
+            read(&dispatcher, file);
         }
     });
 }

@@ -5,11 +5,11 @@
 use super::outputs::length_warning;
 use super::{Copied, code, copy_handler, copy_status};
 use crate::ui::context::AppContext;
-use crate::ui::environment;
 use crate::ui::icon::{self, icon};
 use crate::ui::playground::drafts;
 use crate::ui::presenting::present;
 use crate::ui::select::{Select, option};
+use crate::ui::{chunks, environment};
 use faultline_figure::talk::{SCENES_MAX, Scene, Talk};
 use faultline_scenario::link::Link;
 use faultline_state::drafts::{Content, Draft, Kind, TALK};
@@ -18,6 +18,7 @@ use faultline_state::{Action, address, words};
 use faultline_text::Text;
 use std::cell::RefCell;
 use std::rc::Rc;
+use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -50,9 +51,11 @@ pub fn use_talk(app: &AppContext) -> Html {
             let talk = &app.state.talk;
             let is_from_link = !talk.scenes.is_empty() && !COLLECTED.with_borrow(|own| Rc::ptr_eq(own, talk));
             if !*is_open && !is_from_link {
-                collect(&app, drafts::latest(Kind::Talk).map(read).unwrap_or_default());
+                let is_open = is_open.clone();
+                open_draft(&app, drafts::latest(Kind::Talk), move || is_open.set(true));
+            } else {
+                is_open.set(!*is_open);
             }
-            is_open.set(!*is_open);
         })
     };
     let opened = || {
@@ -83,14 +86,7 @@ pub fn use_talk(app: &AppContext) -> Html {
             Callback::from(move |event: SubmitEvent| {
                 event.prevent_default();
                 let Some(field) = field.cast::<HtmlInputElement>() else { return };
-                match Talk::scenes_of(&field.value(), address::CATALOGUE) {
-                    Ok(more) => {
-                        change(&app, |scenes| scenes.extend(more));
-                        field.set_value("");
-                        error.set(None);
-                    }
-                    Err(message) => error.set(Some(message)),
-                }
+                spawn_local(add_pasted(app.clone(), field, error.clone()));
             })
         };
         let is_full = talk.scenes.len() >= SCENES_MAX;
@@ -153,18 +149,15 @@ fn list(app: &AppContext) -> Option<Html> {
     let entries = drafts::entries(app, &stored, drafts::choice(&stored, &text).is_some());
     let handle = app.clone();
     let onchange = move |choice: String| {
-        let talk = if let Some(draft) = drafts::chosen(Kind::Talk, &choice) {
+        if let Some(draft) = drafts::chosen(Kind::Talk, &choice) {
             // The next run is added to this one.
             drafts::change(|drafts| drafts.save(&draft.content, None));
-            read(draft)
+            open_draft(&handle, Some(draft), || ());
         } else if choice == NEW
             || (choice == drafts::DELETE && drafts::delete(&handle, drafts::find(Kind::Talk, &text)))
         {
-            Talk::default()
-        } else {
-            return;
-        };
-        collect(&handle, talk);
+            collect(&handle, Talk::default());
+        }
     };
     let translate = |en, zh| app.text(&Text::new(en, zh));
     Some(html! {
@@ -222,6 +215,32 @@ fn text_of(talk: &Talk) -> String {
     if talk.scenes.is_empty() { String::new() } else { talk.to_string() }
 }
 
-fn read(draft: Draft) -> Talk {
-    Talk::read_draft(&draft.content.text, address::CATALOGUE).unwrap_or_default()
+/// Puts a stored talk, or else an empty one, into the state once the protocols of its scenes have loaded.
+fn open_draft(app: &AppContext, draft: Option<Draft>, then: impl FnOnce() + 'static) {
+    let app = app.clone();
+    spawn_local(async move {
+        let text = draft.map(|draft| draft.content.text).unwrap_or_default();
+        if text.is_empty() || chunks::load_for(&text).await {
+            collect(&app, Talk::read_draft(&text, address::CATALOGUE).unwrap_or_default());
+            then();
+        }
+    });
+}
+
+async fn add_pasted(app: AppContext, field: HtmlInputElement, error: UseStateHandle<Option<Text>>) {
+    let link = field.value();
+    if !chunks::load_for(&link).await {
+        return;
+    }
+
+    // The talk may have changed meanwhile.
+    let app = AppContext { state: app.dispatcher.state(), ..app };
+    match Talk::scenes_of(&link, address::CATALOGUE) {
+        Ok(more) => {
+            change(&app, |scenes| scenes.extend(more));
+            field.set_value("");
+            error.set(None);
+        }
+        Err(message) => error.set(Some(message)),
+    }
 }

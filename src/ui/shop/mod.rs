@@ -15,37 +15,13 @@ use faultline_picture::shop::{Picture, Room, told};
 use faultline_shop::{Design, Findings, QUESTION};
 use faultline_state::Action;
 use faultline_state::shared::Shared;
-use faultline_text::{Language, Text};
+use faultline_text::Text;
 use faultline_worker::work::{Task, TaskResult};
 use std::rc::Rc;
 use yew::prelude::*;
 
 pub fn page(app: &AppContext, design: &Shared<Design>) -> Html {
     html! { <Page app={app.clone()} design={design.clone()} /> }
-}
-
-/// Whether a search query should suggest this page.
-pub fn matches_query(query: &str) -> bool {
-    let query: String = query.to_ascii_lowercase().split_whitespace().collect();
-    [
-        "concurren",
-        "highload",
-        "systemdesign",
-        "bottleneck",
-        "capacity",
-        "qps",
-        "高并发",
-        "系统设计",
-        "瓶颈",
-        "容量",
-        "压测",
-    ]
-    .iter()
-    .any(|word| query.contains(word))
-}
-
-pub fn search_link(language: Language) -> Html {
-    html! { <a class="to-chapter" href={format!("#{}", faultline_link::Route::Shop)}><b>{ QUESTION.in_language(language) }</b></a> }
 }
 
 #[derive(Clone, PartialEq, Properties)]

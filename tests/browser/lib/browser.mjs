@@ -65,7 +65,8 @@ function choosePicture(picture) {
  * With `warm`, the URL of a site that may be cached, the profile is one that earlier visits to that site have warmed up.
  *
  * Returns `page`, `context`, `complaints` (console errors and warnings, uncaught errors, failed and foreign requests),
- * `requests` (the address of each), `assertQuiet()`, and `close()`.
+ * `requests` (the address of each), `assertQuiet()`, and `close()`, which fails if there are `misses`: calls into a chunk
+ * that was not loaded.
  */
 export async function open(browser, url, { origins = [], clock = instantRenders, warm, picture = "timeline", ...options } = {}) {
   const usual = { viewport: { width: 1440, height: 900 }, locale: "en", serviceWorkers: "block" };
@@ -104,7 +105,11 @@ export async function open(browser, url, { origins = [], clock = instantRenders,
     if (message.text() === "Service Worker registration blocked by Playwright") return;
     if (["error", "warning"].includes(message.type())) complaints.push(`${message.type()}: ${message.text()}`);
   });
-  listen("weberror", (error) => complaints.push(`Uncaught: ${error.error().stack ?? error.error()}`));
+  const misses = [];
+  listen("weberror", (error) => {
+    complaints.push(`Uncaught: ${error.error().stack ?? error.error()}`);
+    if (error.error().name === "MissingPart") misses.push(`${error.error().message} at ${error.page()?.url().slice(0, 200)}`);
+  });
 
   await page.goto(url);
   return {
@@ -112,12 +117,15 @@ export async function open(browser, url, { origins = [], clock = instantRenders,
     context,
     complaints,
     requests,
+    misses,
     assertQuiet() {
       assert.deepEqual(complaints, [], "the page complained");
     },
-    close() {
+    async close() {
       for (const [event, listener] of listeners) context.off(event, listener);
-      return release();
+      await release();
+      // The page recovers by starting again, which few tests would notice.
+      assert.deepEqual(misses, [], "the page called a chunk too early; target/chunks/page/entries.txt names the slots");
     },
   };
 }

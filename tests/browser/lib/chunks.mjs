@@ -12,7 +12,7 @@ const frontPage = () => readFileSync(join(dist, "index.html"), "utf8");
 export function chunkFiles(html = frontPage()) {
   const meta = (name) => new RegExp(`faultline-${name}" content="([^"]*)"`).exec(html)[1];
   const file = (number) => meta("module").replace(/^\.\//, "").replace("_bg.wasm", `_${number}.wasm`);
-  return new Map(meta("parts").split(" ").map((chunk, number) => [chunk.split(/[:+]/)[0], file(number)]));
+  return new Map(meta("parts").split(" ").map((chunk, number) => [chunk.split(/[:=]/)[0], file(number)]));
 }
 
 /** Those of the protocols, which are listed with their numbers of scenarios. */
@@ -21,21 +21,15 @@ export function protocolFiles() {
   return new Map([...chunkFiles()].filter(([name]) => listed.includes(` ${name}:`)));
 }
 
+/** The names of the chunks among these addresses, in the order of their numbers. */
+export const chunksAmong = (addresses) =>
+  [...chunkFiles()].filter(([, file]) => addresses.some((address) => address.endsWith(file))).map(([name]) => name);
+
 /**
  * Loads what pointing at a control would, so that input takes effect at once. chunks.test.mjs has input that must wait.
  * @param {Target} target
  */
-export const loadInputHandlers = (target) => target.evaluate(() => Reflect.get(window, "faultlineParts").load(""));
-
-/**
- * The names of the chunks for which the page has blocked.
- * @param {Target} target
- */
-export async function blockedOn(target) {
-  const entries = await target.evaluate(() => performance.getEntriesByType("resource").map((entry) => entry.toJSON()));
-  const files = entries.filter(({ initiatorType }) => initiatorType === "xmlhttprequest").map(({ name }) => name);
-  return [...chunkFiles()].filter(([, file]) => files.some((name) => name.endsWith(file))).map(([name]) => name);
-}
+export const loadInputHandlers = (target) => target.evaluate(() => Reflect.get(window, "faultlineParts").load("later"));
 
 /**
  * The paths of the files in the service worker's caches.

@@ -34,7 +34,7 @@ pub fn write(folder: &Path, unsplit: &Path) -> Outcome {
     let mut scripts = Vec::new();
     let mut styles = Vec::new();
     html = without(&html, "<link rel=\"modulepreload\"")?;
-    for name in ["module", "worker", "parts", "figure-parts", "version", "pages"] {
+    for name in ["module", "worker", "parts", "version", "pages"] {
         html = without(&html, &format!("<meta name=\"faultline-{name}\""))?;
     }
     // This page is no folder, and has no relative URL.

@@ -1,348 +1,319 @@
-//! Splits a module according to a plan.
+//! Writes the main module and the chunks of a plan.
 //!
-//! A call into another chunk goes through a stub, which loads that chunk if necessary and then calls through a function
-//! table slot that the chunk fills. Each caller has its own stubs, so calls between chunks do not enlarge the main
-//! module. Chunks import everything else from the main module, and share its memory, stack and tables.
+//! All share the main module's memory, globals and function table. Loading a chunk copies its constant data and fills its
+//! slots of the table. Mutable data stays in the main module, so loading a chunk twice is harmless.
+//!
+//! A chunk imports what its bases have by slot, because thousands of names would be large. A call that enters another
+//! part goes through the table. Until that part is loaded, the slot has a stub which calls the loader.
 
-use crate::graph::{LOADER, slots};
-use crate::plan::Plan;
-use crate::{data, names, pack, sections};
-use std::collections::{BTreeMap, BTreeSet};
-use std::ops::Range;
-use walrus::ir::{BinaryOp, Value};
-use walrus::{
-    ConstExpr, ElementItems, ElementKind, ExportItem, FunctionBuilder, FunctionId, FunctionKind, GlobalId, GlobalKind,
-    ImportKind, ImportedFunction, InstrSeqBuilder, LocalId, Module, ModuleConfig, RefType, TableId, ValType, passes,
+use crate::graph::{Graph, Symbol};
+use crate::plan::{Chunk, Plan};
+use crate::source::Source;
+use crate::{names, pack};
+use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
+use walrus::FunctionId;
+use wasm_encoder::reencode::{self, Reencode};
+use wasm_encoder::{
+    CodeSection, ConstExpr, DataCountSection, DataSection, ElementSection, Elements, EntityType, ExportKind,
+    ExportSection, Function, FunctionSection, GlobalSection, ImportSection, MemorySection, Module, StartSection,
+    TableSection, TableType, TypeSection,
 };
+use wasmparser::Operator;
 
-/// The import module name under which chunks see the main module's exports (`static/boot.js`,
-/// `src/bin/worker/chunks.js`).
-const MAIN_MODULE: &str = "rest";
-/// The export name of the table of functions that chunks import.
-const FUNCTIONS: &str = "functions";
+/// The import module name under which chunks see the main module (`static/boot.js`, `src/bin/worker/chunks.js`).
+const MAIN_MODULE: &str = "_";
+/// The index of the function table, which is exported as `table0`.
+const FUNCTION_TABLE: u32 = 0;
 
-/// What a split is optimised for.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Goal {
-    Size,
-    /// Stubs remember in a global that a chunk is loaded, because reading the table on every call is slow.
-    Speed,
-}
+type Outcome<T> = Result<T, reencode::Error<String>>;
 
-/// The result of a split.
 pub struct Split {
     pub main_module: Vec<u8>,
     pub chunks: Vec<Vec<u8>>,
+    pub slots: Slots,
 }
 
-pub fn parse(bytes: &[u8]) -> Result<Module, String> {
-    let module = ModuleConfig::new().generate_producers_section(false).parse(bytes);
-    let mut module = module.map_err(|error| error.to_string())?;
-    // The linker's metadata refers to outdated indices.
-    for section in ["linking", "reloc.CODE", "reloc.DATA"] {
-        module.customs.remove_raw(section);
-    }
-    Ok(module)
+/// The slot of each function that has one.
+pub type Slots = BTreeMap<FunctionId, u32>;
+
+pub fn split(source: &Source, graph: &Graph, plan: &Plan) -> Result<Split, String> {
+    let slots = slots(source, graph, plan);
+    let cut = Cut { source, graph, plan, slots: &slots };
+    let main_module = cut.main_module().map_err(|error| error.to_string())?;
+    let chunks = plan.chunks.iter().map(|chunk| cut.chunk(chunk)).collect::<Outcome<_>>();
+    Ok(Split { main_module, chunks: chunks.map_err(|error| error.to_string())?, slots })
 }
 
-/// Splits a module. Each chunk starts as a fresh parse of `bytes`, the same module in binary form.
-pub fn split(
-    bytes: &[u8],
-    mut main_module: Module,
-    plan: &Plan,
-    ranges: &[Range<u32>],
-    goal: Goal,
-) -> Result<Split, String> {
-    let loader = main_module.exports.get_func(LOADER).map_err(|error| error.to_string())?;
-    let table = main_module
-        .tables
-        .main_function_table()
-        .map_err(|error| error.to_string())?
-        .ok_or("the module has no function table.")?;
-    let function_table = main_module.tables.get_mut(table);
-    let first_slot = function_table.initial;
-    let slot_count = plan.stubbed.len() as u64;
-    function_table.initial += slot_count;
-    function_table.maximum = function_table.maximum.map(|maximum| maximum.max(first_slot + slot_count));
-    let stubbed: Vec<Vec<FunctionId>> = (0..plan.chunks.len())
-        .map(|chunk| plan.stubbed.iter().copied().filter(|id| plan.chunk(*id) == Some(chunk)).collect())
-        .collect();
-    let new_slots: Vec<(u64, FunctionId)> = (first_slot..).zip(stubbed.concat()).collect();
-    let slot_loader = add_slot_loader(&mut main_module, table, loader, first_slot, &stubbed)?;
-    // Functions are identified by index, which is the same in every parse.
-    let ids: BTreeMap<usize, FunctionId> =
-        main_module.funcs.iter().map(|function| (function.id().index(), function.id())).collect();
-
-    let mut exports = Exports::default();
-    let old_slots = slots(&main_module)?;
-    let chunks = (0..plan.chunks.len())
-        .map(|chunk| {
-            let (own, foreign): (Vec<_>, Vec<_>) = new_slots.iter().partition(|(_, id)| plan.contains(chunk, *id));
-            let old = old_slots.iter().filter(|(_, id)| plan.fills(Some(chunk), **id)).map(|(slot, id)| (*slot, *id));
-            let contents = Contents {
-                belongs: &|index| plan.contains(chunk, ids[&index]),
-                filled: old.chain(own).map(|(slot, id)| (slot, id.index())).collect(),
-                foreign: foreign.into_iter().map(|(slot, id)| (slot, (id.index(), plan.chunk(id)))).collect(),
-                slot_loader: slot_loader.index(),
-            };
-            // Parsing the other functions for every chunk would take most of the time.
-            let mut module = parse(&sections::with_bodies(bytes, contents.belongs)?)?;
-            data::keep(&mut module, ranges, |object| plan.contains_object(chunk, object))?;
-            write_chunk(module, &contents, &mut exports, goal)
-        })
-        .collect::<Result<Vec<_>, String>>()?;
-
-    let mut stubs = Stubs { table, slot_loader, goal, loaded: BTreeMap::new() };
-    for (slot, id) in new_slots {
-        stubs.replace(&mut main_module, id, to_i32(slot)?, plan.chunk(id));
-    }
-    let kept = old_slots.into_iter().filter(|(_, id)| plan.fills(None, *id));
-    set_elements(&mut main_module, table, &kept.collect())?;
-    let image = data::take_main(&mut main_module, ranges, |object| !plan.keeps(object))?;
-    exports.add_to(&mut main_module, &ids)?;
-    passes::gc::run(&mut main_module);
-    pack::pack(&mut main_module, &image)?;
-    // wasm-opt sorts the functions by name, and then removes the names.
-    for function in main_module.funcs.iter_mut() {
-        function.name = function.name.as_deref().map(names::sortable);
-    }
-    Ok(Split { main_module: main_module.emit_wasm(), chunks })
+/// The functions that a chunk calls in its bases and in the main module.
+fn imports(graph: &Graph, plan: &Plan, chunk: &Chunk) -> BTreeSet<FunctionId> {
+    let callees = chunk.symbols.iter().filter_map(Symbol::function).flat_map(|id| graph.callees(id));
+    callees.filter(|id| plan.is_below(chunk, Symbol::Function(*id))).collect()
 }
 
-fn to_i32(slot: u64) -> Result<i32, String> {
-    i32::try_from(slot).map_err(|error| error.to_string())
+/// Adds a slot for every function that is called from another module.
+fn slots(source: &Source, graph: &Graph, plan: &Plan) -> Slots {
+    let mut slots = graph.slots.clone();
+    let mut shared: BTreeSet<FunctionId> = plan.chunks.iter().flat_map(|chunk| imports(graph, plan, chunk)).collect();
+    shared.extend(plan.entries.keys());
+
+    // Neighbouring slots share an element segment.
+    let holders = |id: FunctionId| -> Vec<usize> {
+        (0..plan.chunks.len()).filter(|chunk| plan.chunks[*chunk].symbols.contains(&Symbol::Function(id))).collect()
+    };
+    let mut added: Vec<FunctionId> = shared.into_iter().filter(|id| !slots.contains_key(id)).collect();
+    added.sort_by_cached_key(|id| (holders(*id), names::sortable(graph.name(*id))));
+    slots.extend(added.into_iter().zip(source.tables[FUNCTION_TABLE as usize].initial as u32..));
+    slots
 }
 
-/// Adds a function that takes a slot, loads its chunk if the slot is empty, and returns the slot, so that a stub has its
-/// number only once. Each chunk's slots are contiguous, in chunk order from `first_slot`.
-fn add_slot_loader(
-    main_module: &mut Module,
-    table: TableId,
-    loader: FunctionId,
-    first_slot: u64,
-    stubbed: &[Vec<FunctionId>],
-) -> Result<FunctionId, String> {
-    let mut ends = Vec::new();
-    let mut end = first_slot;
-    for functions in stubbed {
-        end += functions.len() as u64;
-        ends.push(to_i32(end)?);
-    }
-    let slot = main_module.locals.add(ValType::I32);
-    let mut builder = FunctionBuilder::new(&mut main_module.types, &[ValType::I32], &[ValType::I32]);
-    let mut body = builder.func_body();
-    body.local_get(slot).table_get(table).ref_is_null();
-    body.if_else(
-        None,
-        |missing| {
-            chunk_of_slot(missing, slot, &ends);
-            missing.call(loader);
-        },
-        |_| {},
-    );
-    body.local_get(slot);
-    Ok(main_module.funcs.add_local(builder.local_func(vec![slot])))
+#[derive(Clone, Copy)]
+struct Cut<'a> {
+    source: &'a Source<'a>,
+    graph: &'a Graph,
+    plan: &'a Plan,
+    slots: &'a Slots,
 }
 
-/// Emits code that computes a slot's chunk number by counting the chunks that end before it.
-fn chunk_of_slot(body: &mut InstrSeqBuilder, slot: LocalId, ends: &[i32]) {
-    body.i32_const(0);
-    for end in &ends[..ends.len().saturating_sub(1)] {
-        body.local_get(slot).i32_const(*end).binop(BinaryOp::I32GeU).binop(BinaryOp::I32Add);
-    }
-}
-
-/// Writes the stubs of one module.
-struct Stubs {
-    table: TableId,
-    slot_loader: FunctionId,
-    goal: Goal,
-    /// For [`Goal::Speed`]: each chunk's flag.
-    loaded: BTreeMap<Option<usize>, GlobalId>,
-}
-
-impl Stubs {
-    /// Replaces a function's body with a stub that loads its chunk and calls through the slot.
-    fn replace(&mut self, module: &mut Module, id: FunctionId, slot: i32, chunk: Option<usize>) {
-        let ty = module.funcs.get(id).ty();
-        let params = module.types.get(ty).params().to_vec();
-        let results = module.types.get(ty).results().to_vec();
-        let arguments: Vec<_> = params.iter().map(|param| module.locals.add(*param)).collect();
-        let mut builder = FunctionBuilder::new(&mut module.types, &params, &results);
-        let mut body = builder.func_body();
-        for argument in &arguments {
-            body.local_get(*argument);
+impl Cut<'_> {
+    fn main_module(self) -> Outcome<Vec<u8>> {
+        let mut writer = Writer::new(self);
+        for (index, import) in self.source.imports.iter().enumerate() {
+            writer.import(index, import.module, import.name)?;
         }
-        match self.goal {
-            Goal::Size => {
-                body.i32_const(slot).call(self.slot_loader);
+        writer.define(&self.plan.main)?;
+        for (id, chunk) in &self.plan.entries {
+            writer.add_stub(*id, *chunk)?;
+        }
+        for (id, slot) in self.slots.iter().filter(|(id, _)| id.index() < self.source.imports.len()) {
+            writer.filled.insert(*slot, id.index() as u32);
+        }
+
+        let size = self.slots.values().max().map_or(0, |last| u64::from(*last) + 1);
+        for (index, ty) in (0..).zip(&self.source.tables) {
+            let mut ty = writer.table_type(*ty)?;
+            if index == FUNCTION_TABLE {
+                ty.minimum = ty.minimum.max(size);
+                ty.maximum = Some(ty.minimum);
             }
-            Goal::Speed => {
-                let new_flag = || module.globals.add_local(ValType::I32, true, false, ConstExpr::Value(Value::I32(0)));
-                let loaded = *self.loaded.entry(chunk).or_insert_with(new_flag);
-                body.block(None, |load| {
-                    let end = load.id();
-                    load.global_get(loaded).br_if(end);
-                    load.i32_const(slot).call(self.slot_loader).drop().i32_const(1).global_set(loaded);
-                });
-                body.i32_const(slot);
-            }
+            writer.tables.table(ty);
+            writer.exports.export(&format!("table{index}"), ExportKind::Table, index);
         }
-        body.call_indirect(ty, self.table);
-        module.funcs.get_mut(id).kind = FunctionKind::Local(builder.local_func(arguments));
+        let memory = writer.memory_type(self.source.memory)?;
+        writer.memories.memory(memory);
+        writer.exports.export("memory0", ExportKind::Memory, 0);
+        for (index, global) in (0..).zip(&self.source.globals) {
+            let ty = writer.global_type(global.ty)?;
+            let initial = writer.const_expr(global.init_expr.clone())?;
+            writer.globals.global(ty, &initial);
+            writer.exports.export(&format!("global{index}"), ExportKind::Global, index);
+        }
+        for export in &self.source.exports {
+            let kind = writer.export_kind(export.kind)?;
+            let index = writer.external_index(export.kind, export.index)?;
+            writer.exports.export(export.name, kind, index);
+        }
+
+        // Bytes that belong to no object stay too.
+        let moved =
+            self.graph.ranges.iter().enumerate().filter(|(it, _)| !self.plan.main.contains(&Symbol::Object(*it)));
+        let mut is_kept = vec![true; self.source.image.len()];
+        pack::mark(&mut is_kept, moved.map(|(_, range)| range), false);
+        writer.finish(&is_kept)
+    }
+
+    fn chunk(self, chunk: &Chunk) -> Outcome<Vec<u8>> {
+        let mut writer = Writer::new(self);
+        for (index, ty) in self.source.tables.iter().enumerate() {
+            let ty = TableType { maximum: None, ..writer.table_type(*ty)? };
+            writer.imports.import(MAIN_MODULE, &format!("table{index}"), ty);
+        }
+        let memory = writer.memory_type(self.source.memory)?;
+        writer.imports.import(MAIN_MODULE, "memory0", memory);
+        for (index, global) in self.source.globals.iter().enumerate() {
+            let ty = writer.global_type(global.ty)?;
+            writer.imports.import(MAIN_MODULE, &format!("global{index}"), ty);
+        }
+
+        let mut imported = Vec::from_iter(imports(self.graph, self.plan, chunk));
+        imported.sort_by_key(|id| self.slots[id]);
+        for id in imported {
+            writer.import(id.index(), MAIN_MODULE, &self.slots[&id].to_string())?;
+        }
+        writer.define(&chunk.symbols)?;
+
+        let mut is_kept = vec![false; self.source.image.len()];
+        pack::mark(
+            &mut is_kept,
+            chunk.symbols.iter().filter_map(Symbol::object).map(|it| &self.graph.ranges[it]),
+            true,
+        );
+        writer.finish(&is_kept)
     }
 }
 
-/// The contents of a chunk. Functions are identified by their index in the unsplit module.
-struct Contents<'a> {
-    belongs: &'a dyn Fn(usize) -> bool,
-    /// The slots that it fills.
-    filled: BTreeMap<u64, usize>,
-    /// The slots through which it calls other chunks, each with its function and that function's chunk.
-    foreign: BTreeMap<u64, (usize, Option<usize>)>,
-    /// The main module's function that loads a slot's chunk.
-    slot_loader: usize,
+fn unsupported(what: &str) -> reencode::Error<String> {
+    reencode::Error::UserError(format!("the module has {what}."))
 }
 
-/// Reduces a copy of the unsplit module to one chunk and its stubs. Everything else is imported.
-fn write_chunk(mut chunk: Module, contents: &Contents, exports: &mut Exports, goal: Goal) -> Result<Vec<u8>, String> {
-    let table = chunk
-        .tables
-        .main_function_table()
-        .map_err(|error| error.to_string())?
-        .ok_or("the module has no function table.")?;
-    chunk.start = None;
-    // The main module already provides the start function and the exports.
-    for export in chunk.exports.iter().map(walrus::Export::id).collect::<Vec<_>>() {
-        chunk.exports.delete(export);
-    }
-    let foreign: BTreeSet<usize> = contents.foreign.values().map(|(index, _)| *index).collect();
-    import_all(&mut chunk, &|index| (contents.belongs)(index) || foreign.contains(&index));
-    let ids: BTreeMap<usize, FunctionId> =
-        chunk.funcs.iter().map(|function| (function.id().index(), function.id())).collect();
-    let slot_loader_type = chunk.types.add(&[ValType::I32], &[ValType::I32]);
-    let (slot_loader, _) = chunk.add_import_func(MAIN_MODULE, "", slot_loader_type);
-    let mut stubs = Stubs { table, slot_loader, goal, loaded: BTreeMap::new() };
-    for (slot, (index, home)) in &contents.foreign {
-        stubs.replace(&mut chunk, ids[index], to_i32(*slot)?, *home);
-    }
-    set_elements(&mut chunk, table, &contents.filled.iter().map(|(slot, index)| (*slot, ids[index])).collect())?;
-    // An import states only the minimum size; the main module owns the table.
-    chunk.tables.get_mut(table).maximum = None;
-    passes::gc::run(&mut chunk);
-    for import in chunk.imports.iter_mut() {
-        import.module = MAIN_MODULE.to_owned();
-        import.name = match import.kind {
-            ImportKind::Function(id) if id == slot_loader => exports.position(contents.slot_loader),
-            ImportKind::Function(id) => exports.position(id.index()),
-            ImportKind::Table(id) => exports.name(Shared::Table(id.index())),
-            ImportKind::Memory(id) => exports.name(Shared::Memory(id.index())),
-            ImportKind::Global(id) => exports.name(Shared::Global(id.index())),
-            ImportKind::Tag(_) => return Err("the module uses exceptions.".to_owned()),
-        };
-    }
-    Ok(chunk.emit_wasm())
+/// The sections of one module. It renumbers the functions and types that it copies from the source.
+struct Writer<'a> {
+    cut: Cut<'a>,
+    /// The index of each function that it defines or imports, by its index in the source.
+    indices: HashMap<usize, u32>,
+    /// Likewise of types.
+    type_indices: HashMap<u32, u32>,
+    /// The function of each slot that it fills.
+    filled: BTreeMap<u32, u32>,
+    imported: u32,
+    types: TypeSection,
+    imports: ImportSection,
+    functions: FunctionSection,
+    tables: TableSection,
+    memories: MemorySection,
+    globals: GlobalSection,
+    exports: ExportSection,
+    code: CodeSection,
 }
 
-/// Turns everything outside the chunk into an import. Unused imports are removed later.
-fn import_all(chunk: &mut Module, belongs: &dyn Fn(usize) -> bool) {
-    for id in chunk.tables.iter().map(walrus::Table::id).collect::<Vec<_>>() {
-        chunk.tables.get_mut(id).import = Some(chunk.imports.add(MAIN_MODULE, "", id));
+impl Reencode for Writer<'_> {
+    type Error = String;
+
+    fn function_index(&mut self, index: u32) -> Outcome<u32> {
+        self.indices
+            .get(&(index as usize))
+            .copied()
+            .ok_or_else(|| unsupported("a reference to another chunk's function"))
     }
-    for id in chunk.memories.iter().map(walrus::Memory::id).collect::<Vec<_>>() {
-        chunk.memories.get_mut(id).import = Some(chunk.imports.add(MAIN_MODULE, "", id));
+
+    fn type_index(&mut self, index: u32) -> Outcome<u32> {
+        if !self.type_indices.contains_key(&index) {
+            let ty = self.func_type(self.cut.source.types[index as usize].clone())?;
+            self.type_indices.insert(index, self.types.len());
+            self.types.ty().func_type(&ty);
+        }
+        Ok(self.type_indices[&index])
     }
-    for id in chunk.globals.iter().map(walrus::Global::id).collect::<Vec<_>>() {
-        if matches!(chunk.globals.get(id).kind, GlobalKind::Local(_)) {
-            chunk.globals.get_mut(id).kind = GlobalKind::Import(chunk.imports.add(MAIN_MODULE, "", id));
+}
+
+impl<'a> Writer<'a> {
+    fn new(cut: Cut<'a>) -> Writer<'a> {
+        Writer {
+            cut,
+            indices: HashMap::new(),
+            type_indices: HashMap::new(),
+            filled: BTreeMap::new(),
+            imported: 0,
+            types: TypeSection::new(),
+            imports: ImportSection::new(),
+            functions: FunctionSection::new(),
+            tables: TableSection::new(),
+            memories: MemorySection::new(),
+            globals: GlobalSection::new(),
+            exports: ExportSection::new(),
+            code: CodeSection::new(),
         }
     }
-    let local: Vec<FunctionId> = chunk.funcs.iter_local().map(|(id, _)| id).collect();
-    for id in local.into_iter().filter(|id| !belongs(id.index())) {
-        let ty = chunk.funcs.get(id).ty();
-        let import = chunk.imports.add(MAIN_MODULE, "", id);
-        chunk.funcs.get_mut(id).kind = FunctionKind::Import(ImportedFunction { import, ty });
-    }
-}
 
-/// Replaces the element segments, so that instantiation fills exactly these slots.
-fn set_elements(module: &mut Module, table: TableId, filled: &BTreeMap<u64, FunctionId>) -> Result<(), String> {
-    for element in module.elements.iter().map(walrus::Element::id).collect::<Vec<_>>() {
-        module.elements.delete(element);
+    fn next_index(&self) -> u32 {
+        self.imported + self.functions.len()
     }
-    for table in module.tables.iter_mut() {
-        table.elem_segments.clear();
+
+    fn type_of(&mut self, function: usize) -> Outcome<u32> {
+        self.type_index(self.cut.source.function_types[function])
     }
-    let mut runs: Vec<(u64, Vec<FunctionId>)> = Vec::new();
-    for (slot, id) in filled {
-        match runs.last_mut() {
-            Some((start, ids)) if *start + ids.len() as u64 == *slot => ids.push(*id),
-            _ => runs.push((*slot, vec![*id])),
+
+    fn import(&mut self, function: usize, module: &str, name: &str) -> Outcome<()> {
+        let ty = self.type_of(function)?;
+        self.imports.import(module, name, EntityType::Function(ty));
+        self.indices.insert(function, self.imported);
+        self.imported += 1;
+        Ok(())
+    }
+
+    /// Copies the functions among these symbols. Similar ones lie side by side, to compress better.
+    fn define(&mut self, symbols: &HashSet<Symbol>) -> Outcome<()> {
+        let Cut { source, graph, slots, .. } = self.cut;
+        let functions = symbols.iter().filter_map(Symbol::function);
+        let mut own: Vec<FunctionId> = functions.filter(|id| id.index() >= source.imports.len()).collect();
+        own.sort_by_cached_key(|id| (names::sortable(graph.name(*id)), *id));
+
+        for (id, index) in own.iter().zip(self.next_index()..) {
+            self.indices.insert(id.index(), index);
+            self.filled.extend(slots.get(id).map(|slot| (*slot, index)));
         }
-    }
-    for (start, ids) in runs {
-        let offset = ConstExpr::Value(Value::I32(to_i32(start)?));
-        let element = module.elements.add(ElementKind::Active { table, offset }, ElementItems::Functions(ids));
-        module.tables.get_mut(table).elem_segments.insert(element);
-    }
-    Ok(())
-}
-
-/// A non-function item that chunks import, by its index in the unsplit module.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Shared {
-    Table(usize),
-    Memory(usize),
-    Global(usize),
-}
-
-/// The main module's exports for chunks. Names for thousands of functions would be too large, so they are exported in
-/// one table and imported by position (`static/boot.js`).
-#[derive(Default)]
-struct Exports {
-    /// Each function's position in that table, by its index in the unsplit module.
-    functions: BTreeMap<usize, usize>,
-    others: BTreeMap<Shared, String>,
-}
-
-impl Exports {
-    fn position(&mut self, function: usize) -> String {
-        let count = self.functions.len();
-        self.functions.entry(function).or_insert(count).to_string()
-    }
-
-    fn name(&mut self, shared: Shared) -> String {
-        let count = self.others.len();
-        self.others.entry(shared).or_insert_with(|| format!("_{count:x}")).clone()
-    }
-
-    fn add_to(self, main_module: &mut Module, functions: &BTreeMap<usize, FunctionId>) -> Result<(), String> {
-        let by_position: BTreeMap<usize, FunctionId> =
-            self.functions.iter().map(|(index, position)| (*position, functions[index])).collect();
-        let size = by_position.len() as u64;
-        let table = main_module.tables.add_local(false, size, Some(size), RefType::FUNCREF);
-        let all = ElementKind::Active { table, offset: ConstExpr::Value(Value::I32(0)) };
-        let all = main_module.elements.add(all, ElementItems::Functions(by_position.into_values().collect()));
-        main_module.tables.get_mut(table).elem_segments.insert(all);
-        main_module.exports.add(FUNCTIONS, table);
-        for (shared, name) in self.others {
-            let item = match shared {
-                Shared::Table(index) => {
-                    let found = main_module.tables.iter().find(|table| table.id().index() == index);
-                    ExportItem::Table(found.ok_or("a table is missing.")?.id())
-                }
-                Shared::Memory(index) => {
-                    let found = main_module.memories.iter().find(|memory| memory.id().index() == index);
-                    ExportItem::Memory(found.ok_or("a memory is missing.")?.id())
-                }
-                Shared::Global(index) => {
-                    let found = main_module.globals.iter().find(|global| global.id().index() == index);
-                    ExportItem::Global(found.ok_or("a global is missing.")?.id())
-                }
-            };
-            main_module.exports.add(&name, item);
+        for id in own {
+            let body = self.body(id)?;
+            let ty = self.type_of(id.index())?;
+            self.functions.function(ty);
+            self.code.function(&body);
         }
         Ok(())
+    }
+
+    fn body(&mut self, id: FunctionId) -> Outcome<Function> {
+        let Cut { source, graph, slots, .. } = self.cut;
+        let body = &source.bodies[id.index() - source.imports.len()];
+        let mut copy = self.new_function_with_parsed_locals(body)?;
+        for operator in body.get_operators_reader()? {
+            match operator? {
+                Operator::Call { function_index } if !self.indices.contains_key(&(function_index as usize)) => {
+                    let callee = graph.callees(id).find(|callee| callee.index() == function_index as usize);
+                    let slot = callee.and_then(|it| slots.get(&it)).ok_or_else(|| unsupported("an unplanned call"))?;
+                    let ty = self.type_of(function_index as usize)?;
+                    copy.instructions().i32_const(*slot as i32).call_indirect(FUNCTION_TABLE, ty);
+                }
+                operator => drop(copy.instruction(&self.instruction(operator)?)),
+            }
+        }
+        Ok(copy)
+    }
+
+    /// Fills a function's slot with one that has its chunk loaded, and then calls through the slot again.
+    fn add_stub(&mut self, id: FunctionId, chunk: usize) -> Outcome<()> {
+        let Cut { source, graph, slots, .. } = self.cut;
+        let loader = self.function_index(graph.loader.index() as u32)?;
+        let ty = self.type_of(id.index())?;
+        let parameters = source.types[source.function_types[id.index()] as usize].params().len();
+
+        let mut stub = Function::new([]);
+        let mut code = stub.instructions();
+        for parameter in 0..parameters as u32 {
+            code.local_get(parameter);
+        }
+        // The loader returns the slot.
+        code.i32_const(chunk as i32).i32_const(slots[&id] as i32).call(loader).call_indirect(FUNCTION_TABLE, ty).end();
+
+        self.filled.insert(slots[&id], self.next_index());
+        self.functions.function(ty);
+        self.code.function(&stub);
+        Ok(())
+    }
+
+    fn elements(&self) -> ElementSection {
+        let filled = Vec::from_iter(&self.filled);
+        let mut elements = ElementSection::new();
+        for run in filled.chunk_by(|(slot, _), (next, _)| **slot + 1 == **next) {
+            let functions = run.iter().map(|(_, index)| **index).collect();
+            elements.active(None, &ConstExpr::i32_const(*run[0].0 as i32), Elements::Functions(functions));
+        }
+        elements
+    }
+
+    /// Adds these bytes of the initial memory, and joins the sections.
+    fn finish(mut self, is_kept: &[bool]) -> Outcome<Vec<u8>> {
+        let packed = pack::pack(&self.cut.source.image, is_kept).map_err(reencode::Error::UserError)?;
+        let start = StartSection { function_index: self.next_index() };
+        self.functions.function(self.types.len());
+        self.types.ty().function([], []);
+        self.code.function(&packed.unpacker);
+        let mut data = DataSection::new();
+        data.passive(packed.segment);
+
+        let mut module = Module::new();
+        module.section(&self.types).section(&self.imports).section(&self.functions).section(&self.tables);
+        module.section(&self.memories).section(&self.globals).section(&self.exports).section(&start);
+        module.section(&self.elements()).section(&DataCountSection { count: 1 }).section(&self.code).section(&data);
+        Ok(module.finish())
     }
 }
 

@@ -5,22 +5,38 @@ mod machine;
 
 pub use machine::Machine;
 
-use crate::boundaries::Boundaries;
-use crate::cut::{self, Goal, Split};
-use crate::graph::Graph;
+use crate::cut::{self, Split};
+use crate::graph::{Graph, Symbol};
 use crate::plan::Plan;
 use crate::references::{Object, References};
-use crate::sections;
+use crate::source::Source;
+use crate::{parse, parts};
 use walrus::{FunctionId, Module};
 
 pub type Name = &'static str;
 
 /// The exported entry point.
 pub const MAIN: Name = "app::main";
-/// Entry points of two protocols of one family, and of one of another.
-pub const LEASE: Name = "<faultline_locks::lease::Lease as faultline_protocol::protocol::Protocol>::start";
-pub const FENCING: Name = "<faultline_locks::fencing::Fencing as faultline_protocol::protocol::Protocol>::start";
-pub const RAFT: Name = "<faultline_consensus::raft::Raft as faultline_protocol::protocol::Protocol>::start";
+
+/// The name of a protocol's method.
+macro_rules! method {
+    ($family:ident / $folder:ident, $method:ident) => {
+        concat!(
+            "<faultline_protocol::content::Stocked<faultline_",
+            stringify!($family),
+            "::",
+            stringify!($folder),
+            "::P> as faultline_protocol::protocol::Protocol>::",
+            stringify!($method)
+        )
+    };
+}
+pub(crate) use method;
+
+/// Methods of two protocols of one family, and of one of another.
+pub const LEASE: Name = method!(locks / lease, start);
+pub const FENCING: Name = method!(locks / fencing, start);
+pub const RAFT: Name = method!(consensus / raft, start);
 
 /// A statement of a function.
 #[derive(Clone, Copy)]
@@ -42,6 +58,8 @@ pub enum Data {
     Pointer(Name),
     /// A function's address.
     Vtable(Name),
+    /// Several. Using it calls the first.
+    Methods(&'static [Name]),
     /// A panic location, with the object that holds its file name. It is passed around but not read.
     Location(Name),
 }
@@ -73,14 +91,9 @@ impl Program {
         Program::new(&Vec::from_iter(functions.iter().copied().map(Step::Call)))
     }
 
-    /// Adds a function that is long enough to be a boundary.
+    /// Adds a function that is long enough to enter a part.
     pub fn function(self, name: Name, steps: &[Step]) -> Program {
         self.sized(name, 50, steps)
-    }
-
-    /// Adds a function that is long enough to fill a shared chunk.
-    pub fn large(self, name: Name, steps: &[Step]) -> Program {
-        self.sized(name, 4_000, steps)
     }
 
     /// Adds a function with an even number of instructions, at least 10, plus those of its steps.
@@ -108,15 +121,15 @@ impl Program {
     pub fn link(self) -> Linked {
         let linked = linker::link(&self);
         // Like wasm-bindgen, this drops the relocations and renumbers the functions.
-        let bytes = cut::parse(&linked).expect("a valid linked module").emit_wasm();
-        Linked { module: cut::parse(&bytes).expect("a valid module"), program: self, linked, bytes }
+        let bytes = parse(&linked).expect("a valid linked module").emit_wasm();
+        Linked { module: parse(&bytes).expect("a valid module"), program: self, linked, bytes }
     }
 
-    /// Plans the chunks for a list in the format of `modules.txt`.
-    pub fn plan(self, list: &str) -> Planned {
+    /// Plans the chunks for lines in the format of `parts.txt`.
+    pub fn plan(self, lines: &str) -> Planned {
         let linked = self.link();
-        let boundaries = Boundaries::parse(list).expect("a valid list");
-        Planned { plan: Plan::of(&linked.module, &linked.graph(), &boundaries), linked, boundaries }
+        let parts = parts::parse(&format!("[test]\n{lines}"), "test").expect("a valid list");
+        Planned { plan: Plan::of(&linked.graph(), parts), linked }
     }
 }
 
@@ -160,36 +173,25 @@ impl Linked {
 pub struct Planned {
     pub linked: Linked,
     pub plan: Plan,
-    boundaries: Boundaries,
 }
 
 impl Planned {
-    /// A function's chunk, or `main`.
-    pub fn chunk_of(&self, function: Name) -> &str {
-        self.plan.chunk(self.linked.function(function)).map_or("main", |chunk| &self.plan.chunks[chunk])
+    /// The chunks that have a function, or `main`.
+    pub fn with_function(&self, function: Name) -> Vec<&str> {
+        self.holders(Symbol::Function(self.linked.function(function)))
     }
 
-    /// The chunks that hold an object, or `main`.
-    pub fn chunks_with(&self, object: Name) -> Vec<&str> {
-        let object = self.linked.object(object);
-        let chunks = self.plan.chunks.iter().enumerate().filter(|(chunk, _)| self.plan.contains_object(*chunk, object));
-        self.plan.keeps(object).then_some("main").into_iter().chain(chunks.map(|(_, name)| name.as_str())).collect()
+    pub fn with_object(&self, object: Name) -> Vec<&str> {
+        self.holders(Symbol::Object(self.linked.object(object)))
     }
 
-    fn number(&self, chunk: &str) -> usize {
-        self.plan.chunks.iter().position(|name| name == chunk).unwrap_or_else(|| panic!("no chunk {chunk}"))
+    fn holders(&self, symbol: Symbol) -> Vec<&str> {
+        let chunks = self.plan.chunks.iter().filter(|chunk| chunk.symbols.contains(&symbol));
+        self.plan.main.contains(&symbol).then_some("main").into_iter().chain(chunks.map(|it| &*it.name)).collect()
     }
 
-    pub fn dependencies(&self, chunk: &str) -> Vec<&str> {
-        self.plan.dependencies[self.number(chunk)].iter().map(|chunk| self.plan.chunks[*chunk].as_str()).collect()
-    }
-
-    /// Splitting consumes the module that a plan refers to, so this parses and plans again.
-    pub fn split(&self, goal: Goal) -> Split {
-        let module = cut::parse(&self.linked.bytes).expect("a valid module");
-        let graph = Graph::of(&module, self.linked.references()).expect("a graph");
-        let plan = Plan::of(&module, &graph, &self.boundaries);
-        let unnamed = sections::without_names(&self.linked.bytes).expect("a valid module");
-        cut::split(&unnamed, module, &plan, &graph.ranges, goal).expect("a split")
+    pub fn split(&self) -> Split {
+        let source = Source::read(&self.linked.bytes).expect("a valid module");
+        cut::split(&source, &self.linked.graph(), &self.plan).expect("a split")
     }
 }

@@ -1,25 +1,27 @@
 //! Minifies the wasm-bindgen glue. Import and export names end in incompressible hashes, so they are shortened in both
 //! the script and the module.
 
+use crate::source::Source;
 use std::collections::BTreeMap;
-use walrus::Module;
 
 /// How the glue script's import module name ends. It begins with the output's name, which has a hash.
 const SCRIPT: &str = "_bg.js";
 /// Names up to this length are not shortened.
 const LONG: usize = 12;
 
-/// Shortens the module's import and export names, and returns the map from old to new.
-pub fn shorten(module: &mut Module) -> BTreeMap<String, String> {
-    let mut short = BTreeMap::new();
-    let imports =
-        module.imports.iter_mut().filter(|import| import.module.ends_with(SCRIPT)).map(|import| &mut import.name);
-    let exports = module.exports.iter_mut().map(|export| &mut export.name);
-    for name in imports.chain(exports).filter(|name| name.len() > LONG) {
-        let count = short.len();
-        *name = short.entry(std::mem::take(name)).or_insert_with(|| format!("${count:x}")).clone();
+/// A short name for each long one that the module shares with the script.
+pub fn short_names(source: &Source) -> BTreeMap<String, String> {
+    let imports = source.imports.iter().filter(|import| import.module.ends_with(SCRIPT)).map(|import| import.name);
+    let names = imports.chain(source.exports.iter().map(|export| export.name)).filter(|name| name.len() > LONG);
+    names.enumerate().map(|(number, name)| (name.to_owned(), format!("${number:x}"))).collect()
+}
+
+/// Applies the short names to the module.
+pub fn shorten<'a>(source: &mut Source<'a>, short: &'a BTreeMap<String, String>) {
+    let imports = source.imports.iter_mut().map(|import| &mut import.name);
+    for name in imports.chain(source.exports.iter_mut().map(|export| &mut export.name)) {
+        *name = short.get(*name).map_or(*name, String::as_str);
     }
-    short
 }
 
 /// Applies the short names to a script, and strips comments and indentation.
@@ -47,7 +49,8 @@ fn is_in_word(character: char) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use super::{rewrite, shorten};
+    use super::{rewrite, short_names, shorten};
+    use crate::source::Source;
     use walrus::Module;
 
     #[test]
@@ -65,9 +68,12 @@ mod tests {
         module.add_import_func("./snippet.js", "__wbg_other_0123", ty);
         module.exports.add("__wbindgen_malloc", function);
         module.exports.add(crate::graph::LOADER, function);
-        let short = shorten(&mut module);
-        assert_eq!(Vec::from_iter(module.imports.iter().map(|import| &import.name)), ["$0", "__wbg_other_0123"]);
-        assert_eq!(Vec::from_iter(module.exports.iter().map(|export| &export.name)), ["$1", crate::graph::LOADER]);
+        let bytes = module.emit_wasm();
+        let mut source = Source::read(&bytes).expect("a valid module");
+        let short = short_names(&source);
+        shorten(&mut source, &short);
+        assert_eq!(Vec::from_iter(source.imports.iter().map(|import| import.name)), ["$0", "__wbg_other_0123"]);
+        assert_eq!(Vec::from_iter(source.exports.iter().map(|export| export.name)), ["$1", crate::graph::LOADER]);
         assert_eq!([&short["__wbg_fetch_0123"], &short["__wbindgen_malloc"]], ["$0", "$1"]);
     }
 }

@@ -6,20 +6,17 @@ use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 use walrus::ir::{Const, Value, Visitor, dfs_in_order};
 use walrus::{ConstExpr, ElementItems, ElementKind, ExportItem, FunctionId, Module};
 
-/// Functions with fewer instructions are not worth a boundary: the stub would be as long.
-const BOUNDARY_INSTRUCTIONS_MIN: u64 = 12;
-/// A small function may still be a boundary if it reaches this much data: a protocol's `scenarios` passes on one address,
-/// with all its texts behind it.
-const BOUNDARY_DATA_BYTES_MIN: usize = 256;
-
-/// The compiler merges identical functions and names the result after any of them, so the name of a short function says
-/// little about its module. Only protocols, which are reached through many short methods, take it at its word.
+/// The compiler merges identical functions and names the result after any of them, so the name of a shorter one says little
+/// about its module.
 const UNMERGED_INSTRUCTIONS_MIN: u64 = 40;
+/// A short function still counts if it reaches this much data: a protocol's `scenarios` passes on one address, with all its
+/// texts behind it.
+const DATA_BYTES_MIN: usize = 256;
 
 /// Slice copies are merged across all types of one size, so their names say nothing about their callers.
 const SLICE_COPY: &str = "ConvertVec>::to_vec";
 
-/// The exported function that loads a chunk synchronously, given its number.
+/// The exported function that a stub calls with the number of its chunk and with its slot, which it returns.
 pub const LOADER: &str = "load_chunk";
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -31,23 +28,33 @@ pub enum Symbol {
 pub struct Graph {
     /// The outgoing references of each symbol.
     uses: HashMap<Symbol, BTreeSet<Symbol>>,
-    /// Symbols that are always in the main module.
-    roots: Vec<Symbol>,
-    /// Address-taken functions, with the symbols that take their address.
-    address_taken: HashMap<FunctionId, Vec<Symbol>>,
-    /// Stable function names.
-    names: HashMap<FunctionId, String>,
-    /// Functions that are never boundaries.
+    /// The functions that the module defines.
+    functions: BTreeMap<FunctionId, Function>,
+    /// Functions that never enter a part.
     pinned: HashSet<FunctionId>,
+    /// Symbols that are always in the main module.
+    pub roots: Vec<Symbol>,
+    pub loader: FunctionId,
+    /// The slot of each function whose address is taken.
+    pub slots: BTreeMap<FunctionId, u32>,
     /// The memory range of each object. Mutable objects are included, as roots.
     pub ranges: Vec<std::ops::Range<u32>>,
     /// Data that is read only when a panic is printed.
     pub panic_data: BTreeSet<Object>,
 }
 
+struct Function {
+    /// Stable across builds.
+    name: String,
+    instructions: u64,
+    callees: BTreeSet<FunctionId>,
+}
+
+type ByName<'a> = HashMap<&'a str, Vec<FunctionId>>;
+
 impl Graph {
     pub fn of(module: &Module, references: References) -> Result<Graph, String> {
-        let mut by_name: HashMap<&str, Vec<FunctionId>> = HashMap::new();
+        let mut by_name = ByName::new();
         for function in module.funcs.iter() {
             if let Some(name) = &function.name {
                 by_name.entry(names::without_suffix(name)).or_default().push(function.id());
@@ -55,58 +62,48 @@ impl Graph {
         }
         let mut graph = Graph {
             uses: HashMap::new(),
-            roots: Vec::new(),
-            address_taken: HashMap::new(),
-            names: HashMap::new(),
+            functions: BTreeMap::new(),
             pinned: HashSet::new(),
+            roots: Vec::new(),
+            loader: module.exports.get_func(LOADER).map_err(|_| format!("the module exports no `{LOADER}`."))?,
+            slots: slots(module)?,
             ranges: references.ranges,
             panic_data: BTreeSet::new(),
         };
+
+        let mut address_taken = HashSet::new();
         for (id, function) in module.funcs.iter_local() {
             let mut collector = Collector { ranges: &graph.ranges, callees: BTreeSet::new(), objects: BTreeSet::new() };
             dfs_in_order(&mut collector, function, function.entry_block());
             let Collector { callees, objects, .. } = collector;
             let user = Symbol::Function(id);
             let name = module.funcs.get(id).name.as_deref().unwrap_or_default();
-            graph.uses.entry(user).or_default().extend(callees.into_iter().map(Symbol::Function));
+            graph.uses.entry(user).or_default().extend(callees.iter().copied().map(Symbol::Function));
             match references.functions.get(names::without_suffix(name)) {
-                Some(uses) => graph.add(user, uses, &by_name),
+                Some(uses) => address_taken.extend(graph.add(user, uses, &by_name)),
                 // Without relocations, conservatively treat any constant that could be an address as one.
                 None => graph.uses.entry(user).or_default().extend(objects.into_iter().map(Symbol::Object)),
             }
-            graph.names.insert(id, names::stable(name));
+            graph.functions.insert(id, Function { name: names::stable(name), instructions: function.size(), callees });
         }
         for (object, uses) in references.objects.iter().enumerate() {
-            graph.add(Symbol::Object(object), uses, &by_name);
+            address_taken.extend(graph.add(Symbol::Object(object), uses, &by_name));
             if !references.read_only[object] {
                 graph.roots.push(Symbol::Object(object));
             }
         }
         graph.separate_panic_data(&references.locations);
-        let limit = |id| {
-            if names::protocol(graph.name(id)).is_some() {
-                BOUNDARY_INSTRUCTIONS_MIN
-            } else {
-                UNMERGED_INSTRUCTIONS_MIN
-            }
-        };
-        let small = module.funcs.iter_local().filter(|(id, function)| function.size() < limit(*id)).map(|(id, _)| id);
-        let pinned: Vec<FunctionId> = small.filter(|id| graph.data_bytes(*id) < BOUNDARY_DATA_BYTES_MIN).collect();
-        graph.pinned.extend(pinned);
-        let is_copy =
-            |id: &FunctionId| module.funcs.get(*id).name.as_deref().is_some_and(|name| name.contains(SLICE_COPY));
-        graph.pinned.extend(module.funcs.iter_local().map(|(id, _)| id).filter(is_copy));
-        graph.find_roots(module, &references.unowned, &by_name)?;
+        graph.find_roots(module, &references.unowned, &by_name, &address_taken);
         Ok(graph)
     }
 
-    fn add(&mut self, user: Symbol, uses: &Uses, by_name: &HashMap<&str, Vec<FunctionId>>) {
+    /// Adds a symbol's references, and returns the functions whose address it takes.
+    fn add(&mut self, user: Symbol, uses: &Uses, by_name: &ByName) -> Vec<FunctionId> {
+        let functions = functions_of(uses, by_name);
         let used = self.uses.entry(user).or_default();
-        used.extend(uses.objects.iter().map(|object| Symbol::Object(*object)));
-        for id in uses.functions.iter().filter_map(|name| by_name.get(names::without_suffix(name))).flatten() {
-            used.insert(Symbol::Function(*id));
-            self.address_taken.entry(*id).or_default().push(user);
-        }
+        used.extend(uses.objects.iter().copied().map(Symbol::Object));
+        used.extend(functions.iter().copied().map(Symbol::Function));
+        functions
     }
 
     /// Removes panic locations and their file names from the graph: many functions pass them on, but none reads them.
@@ -125,42 +122,42 @@ impl Graph {
         }
     }
 
-    fn find_roots(
-        &mut self,
-        module: &Module,
-        unowned: &Uses,
-        by_name: &HashMap<&str, Vec<FunctionId>>,
-    ) -> Result<(), String> {
-        self.roots.extend(module.start.map(Symbol::Function));
+    fn find_roots(&mut self, module: &Module, unowned: &Uses, by_name: &ByName, address_taken: &HashSet<FunctionId>) {
         for export in module.exports.iter() {
             if let ExportItem::Function(id) = export.item {
                 self.roots.push(Symbol::Function(id));
             }
         }
+        let imported = module.funcs.iter().map(walrus::Function::id).filter(|id| !self.functions.contains_key(id));
+        self.roots.extend(imported.map(Symbol::Function));
+
         // The users of these are unknown.
-        self.roots.extend(unowned.objects.iter().map(|object| Symbol::Object(*object)));
-        let named = unowned.functions.iter().filter_map(|name| by_name.get(names::without_suffix(name))).flatten();
-        self.roots.extend(named.map(|id| Symbol::Function(*id)));
-        let unreferenced = slots(module)?.into_values().filter(|id| !self.address_taken.contains_key(id));
-        self.roots.extend(unreferenced.map(Symbol::Function));
-        // Roots are called from outside, and the loader must not itself need a chunk.
-        self.pinned.extend(self.roots.iter().filter_map(Symbol::function));
-        let loader = module.exports.get_func(LOADER).map_err(|_| format!("the module exports no `{LOADER}`."))?;
-        let needed = self.reach([Symbol::Function(loader)], |_| false);
-        self.pinned.extend(needed.iter().filter_map(Symbol::function));
-        Ok(())
+        self.roots.extend(unowned.objects.iter().copied().map(Symbol::Object));
+        self.roots.extend(functions_of(unowned, by_name).into_iter().map(Symbol::Function));
+        self.roots.extend(self.slots.keys().copied().filter(|id| !address_taken.contains(id)).map(Symbol::Function));
+
+        // The loader must not itself need a chunk.
+        let mut pending = vec![Symbol::Function(self.loader)];
+        let mut reached = HashSet::new();
+        while let Some(symbol) = pending.pop() {
+            if reached.insert(symbol) {
+                pending.extend(self.used_by(symbol));
+            }
+        }
+        self.pinned.extend(reached.iter().filter_map(Symbol::function));
+    }
+
+    /// The functions that the module defines.
+    pub fn functions(&self) -> impl Iterator<Item = FunctionId> {
+        self.functions.keys().copied()
     }
 
     pub fn name(&self, id: FunctionId) -> &str {
-        self.names.get(&id).map_or("", String::as_str)
+        self.functions.get(&id).map_or("", |function| &function.name)
     }
 
-    pub fn all_names(&self) -> BTreeSet<&str> {
-        self.names.values().map(String::as_str).collect()
-    }
-
-    pub fn uses(&self) -> impl Iterator<Item = (Symbol, Symbol)> {
-        self.uses.iter().flat_map(|(user, used)| used.iter().map(|used| (*user, *used)))
+    pub fn callees(&self, id: FunctionId) -> impl Iterator<Item = FunctionId> {
+        self.functions.get(&id).into_iter().flat_map(|function| &function.callees).copied()
     }
 
     pub fn used_by(&self, symbol: Symbol) -> impl Iterator<Item = Symbol> {
@@ -168,7 +165,7 @@ impl Graph {
     }
 
     /// These objects and all that they transitively reference.
-    pub fn reach_objects(&self, from: impl IntoIterator<Item = Symbol>) -> impl Iterator<Item = Object> {
+    fn reach_objects(&self, from: impl IntoIterator<Item = Symbol>) -> impl Iterator<Item = Object> {
         let mut reached = BTreeSet::new();
         let mut stack = from.into_iter().collect::<Vec<_>>();
         while let Some(symbol) = stack.pop() {
@@ -186,56 +183,23 @@ impl Graph {
         self.reach_objects(self.used_by(Symbol::Function(id))).map(|object| self.ranges[object].len()).sum()
     }
 
-    /// The symbols that take a function's address.
-    pub fn address_takers(&self, id: FunctionId) -> &[Symbol] {
-        self.address_taken.get(&id).map_or(&[], Vec::as_slice)
+    /// Whether a function's name may decide that calling it enters a listed part.
+    pub fn may_enter_part(&self, id: FunctionId) -> bool {
+        let is_own =
+            |it: &Function| it.instructions >= UNMERGED_INSTRUCTIONS_MIN || self.data_bytes(id) >= DATA_BYTES_MIN;
+        !self.pinned.contains(&id) && self.functions.get(&id).is_some_and(is_own) && !self.name(id).contains(SLICE_COPY)
     }
 
-    /// The symbols of the main module: those reachable from the roots without crossing a boundary.
-    pub fn main_module(&self, is_boundary: impl Fn(&str) -> bool) -> HashSet<Symbol> {
-        self.reach(self.roots.iter().copied(), is_boundary)
+    /// Whether a protocol's method is more than a constant, and so worth a stub.
+    pub fn may_enter_protocol(&self, id: FunctionId) -> bool {
+        let objects = self.reach_objects(self.used_by(Symbol::Function(id))).map(Symbol::Object);
+        let mut used = objects.chain([Symbol::Function(id)]).flat_map(|user| self.used_by(user));
+        self.may_enter_part(id) || used.any(|it| it.function().is_some_and(|id| self.functions.contains_key(&id)))
     }
+}
 
-    /// The symbols reachable from the roots without calling one protocol's own entry point, however short it is.
-    pub fn outside_protocols(&self) -> HashSet<Symbol> {
-        let mut reached = HashSet::new();
-        let mut stack = self.roots.clone();
-        while let Some(symbol) = stack.pop() {
-            // The compiler merges identical methods, and names the result after one of their protocols.
-            let is_of_one = |id| names::entry_point(self.name(id)).is_some() && self.address_takers(id).len() <= 1;
-            if !symbol.function().is_some_and(is_of_one) && reached.insert(symbol) {
-                stack.extend(self.used_by(symbol));
-            }
-        }
-        reached
-    }
-
-    /// The symbols reachable from these without crossing a boundary.
-    pub fn reach(&self, from: impl IntoIterator<Item = Symbol>, is_boundary: impl Fn(&str) -> bool) -> HashSet<Symbol> {
-        self.reach_beyond(HashSet::new(), from, is_boundary)
-    }
-
-    /// Like [`Graph::reach`], added to symbols whose own references are not followed.
-    pub fn reach_beyond(
-        &self,
-        mut reached: HashSet<Symbol>,
-        from: impl IntoIterator<Item = Symbol>,
-        is_boundary: impl Fn(&str) -> bool,
-    ) -> HashSet<Symbol> {
-        let mut stack: Vec<Symbol> = from.into_iter().collect();
-        while let Some(symbol) = stack.pop() {
-            if !self.stops_at(symbol, &is_boundary) && reached.insert(symbol) {
-                stack.extend(self.uses.get(&symbol).into_iter().flatten());
-            }
-        }
-        reached
-    }
-
-    fn stops_at(&self, symbol: Symbol, is_boundary: &impl Fn(&str) -> bool) -> bool {
-        // Imported functions have no name here, and cannot move.
-        let name = symbol.function().filter(|id| !self.pinned.contains(id)).and_then(|id| self.names.get(&id));
-        name.is_some_and(|name| is_boundary(name))
-    }
+fn functions_of(uses: &Uses, by_name: &ByName) -> Vec<FunctionId> {
+    uses.functions.iter().filter_map(|name| by_name.get(names::without_suffix(name))).flatten().copied().collect()
 }
 
 impl Symbol {
@@ -245,10 +209,17 @@ impl Symbol {
             Symbol::Object(_) => None,
         }
     }
+
+    pub fn object(&self) -> Option<Object> {
+        match self {
+            Symbol::Function(_) => None,
+            Symbol::Object(object) => Some(*object),
+        }
+    }
 }
 
-/// The contents of the function table, by slot.
-pub fn slots(module: &Module) -> Result<BTreeMap<u64, FunctionId>, String> {
+/// The slot of each function in the table.
+fn slots(module: &Module) -> Result<BTreeMap<FunctionId, u32>, String> {
     let mut slots = BTreeMap::new();
     for element in module.elements.iter() {
         let (ElementKind::Active { offset: ConstExpr::Value(Value::I32(offset)), .. }, ElementItems::Functions(ids)) =
@@ -256,7 +227,7 @@ pub fn slots(module: &Module) -> Result<BTreeMap<u64, FunctionId>, String> {
         else {
             continue;
         };
-        slots.extend((*offset as u64..).zip(ids.iter().copied()));
+        slots.extend(ids.iter().copied().zip(*offset as u32..));
     }
     let functions = module.elements.iter().map(|element| match &element.items {
         ElementItems::Functions(ids) => ids.len(),
@@ -264,7 +235,7 @@ pub fn slots(module: &Module) -> Result<BTreeMap<u64, FunctionId>, String> {
     });
     let count: usize = functions.sum();
     if slots.len() != count {
-        return Err("the function table has an unsupported element segment.".to_owned());
+        return Err("the function table has an unsupported element segment, or a function twice.".to_owned());
     }
     Ok(slots)
 }

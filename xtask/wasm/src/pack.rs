@@ -1,43 +1,68 @@
-//! Packs the main module's data into one segment, which a start function copies to its addresses.
+//! Packs a module's data into one segment, which its start function copies to the right addresses.
 //!
-//! Splitting leaves that data in more than a thousand fragments. As segments, each would have a header with an absolute
-//! address, which hardly compresses and interrupts the text around it. A table of distances takes less than half as much.
+//! Splitting leaves that data in thousands of fragments. As segments, each would have a header with an absolute address,
+//! which hardly compresses and interrupts the text around it. A table of distances takes less than half as much.
 
-use crate::data;
 use std::ops::Range;
-use walrus::ir::{BinaryOp, ExtendedLoad, LoadKind, MemArg, Value};
-use walrus::{ConstExpr, DataId, DataKind, FunctionBuilder, FunctionId, InstrSeqBuilder, MemoryId, Module, ValType};
+use wasm_encoder::{BlockType, Function, MemArg, ValType};
 
-/// Where the table is until it has been read: at the far end of the stack, which lies below the data and is still empty.
-/// wasm-opt may assume that the first kilobyte is unused.
-const TABLE_ADDRESS: u32 = 1024;
+/// Where a row of the table is read: at the far end of the stack, which lies below the data and is not in use.
+const ROW_ADDRESS: i32 = 1024;
 
-/// So many zeros in a row cost less than a row of the table.
-const ZEROS_MAX: usize = 24;
+/// So many needless bytes cost less than a row of the table.
+const GAP_MAX: usize = 3;
 
 /// A row of the table: how many bytes of memory to skip, and how many to fill after that.
 type Row = [u16; 2];
 const ROW_BYTES: i32 = size_of::<Row>() as i32;
 
-/// Gives a module without data segments this initial memory.
-pub fn pack(module: &mut Module, image: &[u8]) -> Result<(), String> {
-    let memory = module.get_memory_id().map_err(|error| error.to_string())?;
-    let runs: Vec<Range<usize>> = data::runs(&image.iter().map(|byte| *byte != 0).collect::<Vec<_>>(), ZEROS_MAX);
-    let table: Vec<u8> = rows(&runs).into_iter().flatten().flat_map(u16::to_le_bytes).collect();
-    let table_end = TABLE_ADDRESS + table.len() as u32;
-    if module.start.is_some() || runs.first().is_none_or(|run| run.start < table_end as usize) {
-        return Err("the module must have no start function, and its stack must lie below its data.".to_owned());
-    }
-    let offset = ConstExpr::Value(Value::I32(TABLE_ADDRESS as i32));
-    let table = module.data.add(DataKind::Active { memory, offset }, table);
-    module.memories.get_mut(memory).data_segments.insert(table);
-    let packed = module.data.add(DataKind::Passive, runs.into_iter().flat_map(|run| &image[run]).copied().collect());
-    module.start = Some(add_unpacker(module, memory, packed, table_end));
-    Ok(())
+pub struct Packed {
+    /// The table, and then the fragments.
+    pub segment: Vec<u8>,
+    pub unpacker: Function,
 }
 
-/// The table for runs in the order of their addresses. A distance or length that does not fit takes several rows.
-fn rows(runs: &[Range<usize>]) -> Vec<Row> {
+/// Sets the marks in these ranges. An object beyond the end of the image is all zeros.
+pub fn mark<'a>(marks: &mut [bool], ranges: impl Iterator<Item = &'a Range<u32>>, value: bool) {
+    let length = marks.len();
+    for range in ranges {
+        marks[length.min(range.start as usize)..length.min(range.end as usize)].fill(value);
+    }
+}
+
+/// Packs the kept bytes of an initial memory.
+pub fn pack(image: &[u8], is_kept: &[bool]) -> Result<Packed, String> {
+    let fragments = fragments(image, is_kept);
+    if fragments.first().is_some_and(|first| first.start < (ROW_ADDRESS + ROW_BYTES) as usize) {
+        return Err("the module's stack must lie below its data.".to_owned());
+    }
+
+    let mut segment: Vec<u8> = rows(&fragments).into_iter().flatten().flat_map(u16::to_le_bytes).collect();
+    let unpacker = unpacker(segment.len() as i32);
+    segment.extend(fragments.into_iter().flat_map(|fragment| &image[fragment]));
+    Ok(Packed { segment, unpacker })
+}
+
+/// The runs of kept bytes, without the zeros at their ends.
+fn fragments(image: &[u8], is_kept: &[bool]) -> Vec<Range<usize>> {
+    let mut fragments: Vec<Range<usize>> = Vec::new();
+    let mut skipped = 0;
+    for (address, is_kept) in is_kept.iter().enumerate() {
+        if !is_kept {
+            skipped += 1;
+        } else if image[address] != 0 {
+            match fragments.last_mut() {
+                Some(last) if skipped <= GAP_MAX => last.end = address + 1,
+                _ => fragments.push(address..address + 1),
+            }
+            skipped = 0;
+        }
+    }
+    fragments
+}
+
+/// The table for fragments in the order of their addresses. A distance or length that does not fit takes several rows.
+fn rows(fragments: &[Range<usize>]) -> Vec<Row> {
     let take = |rest: &mut usize| {
         let taken = u16::try_from(*rest).unwrap_or(u16::MAX);
         *rest -= usize::from(taken);
@@ -45,10 +70,10 @@ fn rows(runs: &[Range<usize>]) -> Vec<Row> {
     };
     let mut rows = Vec::new();
     let mut end = 0;
-    for run in runs {
-        let mut gap = run.start - end;
-        let mut length = run.len();
-        end = run.end;
+    for fragment in fragments {
+        let mut gap = fragment.start - end;
+        let mut length = fragment.len();
+        end = fragment.end;
         while length > 0 {
             rows.push([take(&mut gap), if gap == 0 { take(&mut length) } else { 0 }]);
         }
@@ -56,74 +81,51 @@ fn rows(runs: &[Range<usize>]) -> Vec<Row> {
     rows
 }
 
-fn add_unpacker(module: &mut Module, memory: MemoryId, packed: DataId, table_end: u32) -> FunctionId {
-    let [row, to, from] = [(); 3].map(|()| module.locals.add(ValType::I32));
-    let column = |body: &mut InstrSeqBuilder, offset| {
-        body.local_get(row).load(
-            memory,
-            LoadKind::I32_16 { kind: ExtendedLoad::ZeroExtend },
-            MemArg { align: 2, offset },
-        );
-    };
-    let advance = |body: &mut InstrSeqBuilder, local, offset| {
-        column(body, offset);
-        body.local_get(local).binop(BinaryOp::I32Add).local_set(local);
-    };
-    let skipped = 0;
-    let filled = 2;
-    let mut builder = FunctionBuilder::new(&mut module.types, &[], &[]);
-    let mut body = builder.func_body();
-    body.i32_const(TABLE_ADDRESS as i32).local_set(row);
-    body.loop_(None, |body| {
-        let again = body.id();
-        advance(body, to, skipped);
-        column(body.local_get(to).local_get(from), filled);
-        body.memory_init(memory, packed);
-        advance(body, to, filled);
-        advance(body, from, filled);
-        body.local_get(row).i32_const(ROW_BYTES).binop(BinaryOp::I32Add).local_tee(row);
-        body.i32_const(table_end as i32).binop(BinaryOp::I32LtU).br_if(again);
-    });
-    body.data_drop(packed);
-    builder.finish(Vec::new(), &mut module.funcs)
+fn unpacker(table_bytes: i32) -> Function {
+    let [row, to, from, length] = [0, 1, 2, 3];
+    let column = |offset| MemArg { offset, align: 1, memory_index: 0 };
+    let mut function = Function::new([(4, ValType::I32)]);
+    let mut code = function.instructions();
+
+    if table_bytes > 0 {
+        code.i32_const(table_bytes).local_set(from).loop_(BlockType::Empty);
+        code.i32_const(ROW_ADDRESS).local_get(row).i32_const(ROW_BYTES).memory_init(0, 0);
+        code.i32_const(ROW_ADDRESS).i32_load16_u(column(0)).local_get(to).i32_add().local_set(to);
+        code.i32_const(ROW_ADDRESS).i32_load16_u(column(2)).local_set(length);
+
+        code.local_get(to).local_get(from).local_get(length).memory_init(0, 0);
+        for position in [to, from] {
+            code.local_get(position).local_get(length).i32_add().local_set(position);
+        }
+        code.local_get(row).i32_const(ROW_BYTES).i32_add().local_tee(row);
+        code.i32_const(table_bytes).i32_lt_u().br_if(0).end();
+    }
+    code.data_drop(0).end();
+    function
 }
 
 #[cfg(test)]
 mod tests {
-    use super::{TABLE_ADDRESS, ZEROS_MAX, pack, rows};
-    use crate::fixture::Machine;
-    use walrus::Module;
+    use super::{GAP_MAX, ROW_ADDRESS, fragments, pack, rows};
 
     #[test]
-    fn long_gaps_and_pieces_take_several_rows() {
-        let runs = [10..13, 70_013..135_549, 135_550..135_551];
-        assert_eq!(rows(&runs), [[10, 3], [65_535, 0], [4_465, 65_535], [0, 1], [1, 1]]);
-    }
-
-    fn packed(image: &[u8]) -> Result<Module, String> {
-        let mut module = Module::default();
-        module.memories.add_local(false, false, 4, None, None);
-        pack(&mut module, image)?;
-        crate::cut::parse(&module.emit_wasm())
+    fn long_gaps_and_fragments_take_several_rows() {
+        let fragments = [10..13, 70_013..135_549, 135_550..135_551];
+        assert_eq!(rows(&fragments), [[10, 3], [65_535, 0], [4_465, 65_535], [0, 1], [1, 1]]);
     }
 
     #[test]
-    fn the_start_function_restores_the_image() {
-        const DATA: usize = 2_000;
-        let mut image = vec![0; DATA];
-        for (length, zeros) in [(3, ZEROS_MAX), (1, ZEROS_MAX + 1), (5, 70_000), (70_000, 0)] {
-            image.extend((1..=251).cycle().take(length));
-            image.extend(vec![0; zeros]);
-        }
-        let modules = [packed(&image).expect("a packed module")];
-        let machine = Machine::start(&modules, None);
-        assert!(machine.memory[DATA..image.len()] == image[DATA..]);
+    fn fragments_bridge_small_gaps_and_end_before_zeros() {
+        let is_kept = [&[true; 3][..], &[false; GAP_MAX], &[true], &[false; GAP_MAX + 1], &[true; 2]].concat();
+        let mut image = vec![7; is_kept.len() - 1];
+        image.push(0);
+        assert_eq!(fragments(&image, &is_kept), [0..GAP_MAX + 4, 2 * GAP_MAX + 5..2 * GAP_MAX + 6]);
     }
 
     #[test]
-    fn data_where_the_table_would_be_is_rejected() {
-        let mut image = vec![0; TABLE_ADDRESS as usize];
+    fn data_where_a_row_is_read_is_rejected() {
+        let mut image = vec![0; ROW_ADDRESS as usize];
         image.push(1);
-        assert!(packed(&image).is_err_and(|message| message.contains("stack must lie below its data")));
+        assert!(pack(&image, &vec![true; image.len()]).is_err_and(|it| it.contains("stack must lie below its data")));
     }
 }

@@ -184,7 +184,7 @@ impl Index {
     pub(super) fn subject_of(&self, hit: &Hit) -> Option<&'static Subject> {
         match hit.reasons.first().map(|passage| self.passages[*passage].field) {
             Some(Field::Chapter(subject)) => Some(subject),
-            _ => subject_of(hit.listed.scenario_spec.id).map(|(_, subject)| subject),
+            _ => subject_of(hit.id).map(|(_, subject)| subject),
         }
     }
 }

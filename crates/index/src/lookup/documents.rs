@@ -1,9 +1,9 @@
 //! The documents by which chapters are ranked. Each is a subject: its chapter, its scenarios and their keywords.
 
+use super::corpus::Entry;
 use super::passages::{Field, Passage};
 use super::tokens::keys;
 use crate::subjects::{Group, Subject, groups, subject_of};
-use faultline_scenario::catalogue::Listed;
 use faultline_text::Text;
 
 /// BM25's k1: the weight of passages at which a term earns half of its score. It is two paragraphs of a chapter.
@@ -56,7 +56,7 @@ impl Documents {
     }
 
     /// Adds the index's next passage.
-    pub fn add(&mut self, passage: &Passage, scenarios: &[Listed]) {
+    pub fn add(&mut self, passage: &Passage, scenarios: &[Entry]) {
         let mut owners = passage.scenarios.iter().filter_map(|(scenario, _)| self.locate(*scenario, scenarios));
         let owners = match passage.field {
             // A stop of the interview path only leads to its chapter.
@@ -101,9 +101,9 @@ impl Documents {
     }
 
     /// A scenario's document. Looking all of them up at once would make one step of the indexer long.
-    fn locate(&mut self, scenario: usize, scenarios: &[Listed]) -> Option<usize> {
-        for listed in scenarios.iter().take(scenario + 1).skip(self.of_scenario.len()) {
-            self.of_scenario.push(subject_of(listed.scenario_spec.id).and_then(|(_, subject)| self.position(subject)));
+    fn locate(&mut self, scenario: usize, scenarios: &[Entry]) -> Option<usize> {
+        for entry in scenarios.iter().take(scenario + 1).skip(self.of_scenario.len()) {
+            self.of_scenario.push(subject_of(entry.id).and_then(|(_, subject)| self.position(subject)));
         }
         self.of_scenario[scenario]
     }

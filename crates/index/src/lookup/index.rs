@@ -1,12 +1,13 @@
 //! The inverted index: which passages have a token, and each passage as a sequence of tokens.
 
+use super::corpus::Entry;
 use super::documents::Documents;
-use super::passages::{Field, Passage};
+use super::passages::{Field, Kind, Passage};
 use super::tokens::{joined, keys, tokenize};
 use super::vocabulary::{STOP_WORDS, SYNONYMS};
+use crate::subjects::Subject;
 use crate::topics::{Topic, topics};
-use faultline_scenario::catalogue::Listed;
-use faultline_text::HAN;
+use faultline_text::{HAN, Text};
 use std::collections::BTreeMap;
 
 /// A token's number. Chinese characters come first, in Unicode order, so they need no table.
@@ -16,7 +17,7 @@ pub type Token = usize;
 const UNKNOWN: Token = *HAN.end() as usize - *HAN.start() as usize + 1;
 
 pub struct Index {
-    pub scenarios: Vec<Listed>,
+    pub scenarios: Vec<Entry>,
     pub passages: Vec<Passage>,
     pub documents: Documents,
     /// The tokens of each passage.
@@ -48,7 +49,7 @@ impl Phrase {
 
 impl Index {
     /// An index without passages.
-    pub fn new(scenarios: Vec<Listed>) -> Index {
+    pub fn new(scenarios: Vec<Entry>) -> Index {
         let related = topics().iter().flat_map(|topic| topic.related.iter().map(move |word| (Phrase::of(word), topic)));
         let phrases = |list: &'static str| list.split_whitespace().map(Phrase::of).collect::<Vec<_>>();
         let mut index = Index {
@@ -127,6 +128,12 @@ impl Index {
     pub fn keyword(&self, typed: &str) -> Option<usize> {
         let typed = joined(typed);
         self.keywords.iter().find(|(word, _)| *word == typed).map(|(_, passage)| *passage)
+    }
+
+    /// The thirty-second answer of a subject's chapter, if it has one.
+    pub fn answer_of(&self, subject: &Subject) -> Option<&Text> {
+        let mut answers = self.passages.iter().filter(|it| it.paragraph.is_some_and(|it| it.kind == Kind::Answer));
+        answers.find(|it| matches!(it.field, Field::Chapter(own) if std::ptr::eq(own, subject))).map(|it| &it.text)
     }
 
     /// How many passages have a token.

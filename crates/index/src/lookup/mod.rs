@@ -1,10 +1,10 @@
 //! Full-text search over the catalogue, in English and Chinese. It compares words, not meanings, so a paraphrase can
 //! miss. `tests/catalogue/queries/` has the test questions.
 //!
-//! An [`Indexer`] builds a [`Lookup`], and [`Lookup::search`] gives the [`Results`] for a query. The index has IDs,
+//! An [`Indexer`] builds a [`Lookup`] from a [`Corpus`], and [`Lookup::search`] gives the [`Results`] for a query. The index has IDs,
 //! questions, answers, keywords, protocol summaries, messages, properties, protocol-specific faults, and settings with
 //! their choices and sources. Of each chapter it has the title, the introduction, the fix, the answer and the follow-up
-//! questions. `passages` lists these texts, and `index` is the inverted index.
+//! questions. `collect` lists these texts, and `index` is the inverted index.
 //!
 //! `camelCase`, dots, hyphens and underscores separate words, and English is stemmed (`tokens`). A query's Chinese is
 //! segmented by frequency in the catalogue (`query`). `vocabulary` lists stop words and synonyms.
@@ -14,14 +14,17 @@
 //! 1. At most two *questions* that ask what the query asks (`questions`), compare what it names, or are about its topic (`stops`).
 //! 2. At most three *chapters*, with their thirty-second answers (`chapters`, over the subjects' `documents`).
 //! 3. The *scenarios* (`rank`), under a summary that states their [`Coverage`]. Each has an `excerpt` that says where
-//!    it matched. Both languages are searched, but only the reader's is quoted. On the command line, that is the
-//!    language of the query.
+//!    it matched. Only the reader's language is quoted; on the command line, that is the language of the query.
+//!
+//! The command line searches both languages. The page loads and searches those of [`languages_for`].
 //!
 //! The results begin with "Closest topics" ([`Results::admission`]) unless one of them is sure to answer the query.
 //! That takes a matching question, a scenario that has the query as a phrase or with a corrected word, or a chapter
 //! that the query names and that has most of its words.
 
 mod chapters;
+mod collect;
+mod corpus;
 mod documents;
 mod evidence;
 mod excerpt;
@@ -34,12 +37,13 @@ mod stops;
 mod tokens;
 mod vocabulary;
 
+pub use collect::corpus;
+pub use corpus::{Corpus, languages_for};
 pub use excerpt::Excerpt;
 pub use passages::Field;
 
 use crate::subjects::{Subject, numbered};
 use excerpt::Extent;
-use faultline_scenario::catalogue::{Catalogue, Listed};
 use faultline_text::{HAN, Language, Text, say};
 use index::Index;
 use passages::{Kind, Passage};
@@ -65,7 +69,7 @@ pub struct Lookup {
 /// A [`Lookup`] in the making. It advances in steps, so that it does not block the UI thread.
 pub struct Indexer {
     index: Index,
-    pending: Box<dyn Iterator<Item = Passage>>,
+    pending: std::vec::IntoIter<Passage>,
 }
 
 /// The results of a search.
@@ -104,7 +108,8 @@ pub enum Coverage {
 
 /// A scenario in the results.
 pub struct Hit {
-    pub listed: Listed,
+    pub id: &'static str,
+    pub question: Text,
     /// The indices of the passages that explain it, most relevant first.
     reasons: Vec<usize>,
 }
@@ -141,9 +146,9 @@ pub fn language_of(text: &str) -> Language {
 }
 
 impl Indexer {
-    pub fn new(catalogue: Catalogue) -> Indexer {
-        let scenarios: Vec<Listed> = catalogue.scenarios().chain(catalogue.sandboxes()).collect();
-        let pending = Box::new(passages::passages(catalogue, scenarios.as_slice().into()));
+    pub fn new(Corpus { scenarios, passages }: Corpus) -> Indexer {
+        let own = scenarios.iter().enumerate().flat_map(|(position, entry)| entry.passages(position));
+        let pending = Vec::from_iter(own.chain(passages)).into_iter();
         Indexer { index: Index::new(scenarios), pending }
     }
 
@@ -157,8 +162,8 @@ impl Indexer {
 }
 
 impl Lookup {
-    pub fn of(catalogue: Catalogue) -> Lookup {
-        let Indexer { mut index, pending } = Indexer::new(catalogue);
+    pub fn of(corpus: Corpus) -> Lookup {
+        let Indexer { mut index, pending } = Indexer::new(corpus);
         pending.for_each(|passage| index.add(passage));
         Lookup { index }
     }
@@ -168,10 +173,10 @@ impl Lookup {
         rank::rank(&self.index, Query::parse(typed, &self.index))
     }
 
-    /// The matches of [`Lookup::search`], followed by the related scenarios.
-    pub fn find(&self, typed: &str) -> Vec<Listed> {
+    /// The IDs of the matches of [`Lookup::search`], followed by the related scenarios.
+    pub fn find(&self, typed: &str) -> Vec<&'static str> {
         let Results { matches, related, .. } = self.search(typed);
-        matches.iter().chain(&related).map(|hit| hit.listed).collect()
+        matches.iter().chain(&related).map(|hit| hit.id).collect()
     }
 }
 
@@ -220,9 +225,8 @@ impl Results<'_> {
     /// The questions that ask what the query asks, best first.
     pub fn questions(&self, language: Language) -> Vec<Question> {
         let question = |position: &usize| {
-            let Passage { field: Field::Chapter(subject), paragraph: Some(paragraph), .. } =
-                self.index.passages[*position]
-            else {
+            let passage = &self.index.passages[*position];
+            let Passage { field: Field::Chapter(subject), paragraph: Some(paragraph), .. } = *passage else {
                 return None;
             };
             let (stop, anchor) = match paragraph.kind {
@@ -230,7 +234,7 @@ impl Results<'_> {
                 Kind::FollowUp(number) => (None, follow_up_anchor(number)),
                 Kind::Answer | Kind::Prose => return None,
             };
-            let [question, answer] = paragraph.parts()?.map(|text| self.whole(&text, language));
+            let [question, answer] = passage.parts()?.map(|text| self.whole(&text, language));
             Some(Question { subject, stop, anchor, question, answer })
         };
         self.questions.iter().filter_map(question).collect()
@@ -264,7 +268,7 @@ impl Results<'_> {
     fn described(&self, subjects: &[&'static Subject], language: Language) -> Vec<Chapter> {
         let whole = |text: &Text| self.whole(text, language);
         let chapter = |subject: &'static Subject| {
-            Some(Chapter { subject, title: whole(&subject.name), answer: whole(&passages::answer_of(subject)?) })
+            Some(Chapter { subject, title: whole(&subject.name), answer: whole(self.index.answer_of(subject)?) })
         };
         subjects.iter().copied().filter_map(chapter).collect()
     }

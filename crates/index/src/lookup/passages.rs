@@ -1,21 +1,16 @@
-//! The indexed passages: every searchable text, with the scenarios that it leads to.
+//! A passage: a searchable text, with the scenarios that it leads to.
 
-use crate::subjects::{Subject, numbered};
-use faultline_catalogue::content::{paragraphs, topics};
-use faultline_protocol::scenario::SANDBOX_SUFFIX;
-use faultline_protocol::{Parameter, ParameterKind, Protocol};
-use faultline_scenario::catalogue::{Catalogue, Listed};
-use faultline_specs::search::Topic;
+use crate::subjects::Subject;
 use faultline_text::{Text, say};
-use std::rc::Rc;
+use serde::{Deserialize, Serialize};
 
-pub use faultline_specs::search::{Kind, Paragraph};
+pub use faultline_specs::search::Kind;
 
 /// The weight of a text that applies to a scenario only because it applies to the whole protocol.
 pub(crate) const INHERITED: u32 = 1;
 
 /// The kind of text in which a scenario matched.
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, Serialize, Deserialize)]
 pub enum Field {
     Id,
     Question,
@@ -33,7 +28,7 @@ pub enum Field {
     Fault,
     /// The protocol's summary, or one of its messages, timers and records.
     Description,
-    Chapter(&'static Subject),
+    Chapter(#[serde(with = "by_number")] &'static Subject),
     /// Something that the protocol's model leaves out. It never makes a match.
     NotModelled,
 }
@@ -80,174 +75,54 @@ impl Field {
     }
 }
 
+#[derive(Clone, Serialize, Deserialize)]
+#[serde(bound(deserialize = "'de: 'static"))]
 pub struct Passage {
     pub field: Field,
     pub text: Text,
     /// Indices of scenarios, each with the weight of a match: from [`INHERITED`] to 10 for its question.
     pub scenarios: Vec<(usize, u32)>,
-    pub paragraph: Option<&'static Paragraph>,
+    pub paragraph: Option<Paragraph>,
+}
+
+/// What a passage is in its chapter, or on the interview path.
+#[derive(Clone, Copy, Serialize, Deserialize)]
+#[serde(bound(deserialize = "'de: 'static"))]
+pub struct Paragraph {
+    pub kind: Kind,
+    /// It is a stop that has its chapter's question, and the gist of its answer.
+    pub repeats_chapter: bool,
+    /// The length of the question with which it may begin, in English and in Chinese.
+    pub question_bytes: [usize; 2],
 }
 
 impl Passage {
-    /// Whether it is a stop that has its chapter's question, and the gist of its answer.
     pub fn repeats_chapter(&self) -> bool {
-        self.paragraph
-            .is_some_and(|paragraph| matches!(paragraph.kind, Kind::Stop { id, .. } if id == paragraph.chapter))
+        self.paragraph.is_some_and(|paragraph| paragraph.repeats_chapter)
+    }
+
+    /// Its question and the answer, if it is such a pair.
+    pub fn parts(&self) -> Option<[Text; 2]> {
+        let paragraph = self.paragraph.filter(|it| matches!(it.kind, Kind::FollowUp(_) | Kind::Stop { .. }))?;
+        let (question_en, answer_en) = self.text.en.split_at_checked(paragraph.question_bytes[0])?;
+        let (question_zh, answer_zh) = self.text.zh.split_at_checked(paragraph.question_bytes[1])?;
+        let [answer_en, answer_zh] = [answer_en, answer_zh].map(str::trim_start);
+        Some([say!("{question_en}", "{question_zh}"), say!("{answer_en}", "{answer_zh}")])
     }
 }
 
-/// All passages, made as they are asked for; `scenarios` are those of the catalogue.
-pub fn passages(catalogue: Catalogue, scenarios: Rc<[Listed]>) -> impl Iterator<Item = Passage> {
-    let sources = (0..scenarios.len())
-        .map(Source::Scenario)
-        .chain(catalogue.protocols().map(Source::Protocol))
-        .chain(topics().iter().map(Source::Topic))
-        .chain(numbered().map(|(_, subject)| Source::Chapter(subject)));
-    sources.flat_map(move |source| {
-        let mut passages = Passages { scenarios: &scenarios, all: Vec::new() };
-        match source {
-            Source::Scenario(position) => passages.add_scenario(position),
-            Source::Protocol(protocol) => passages.add_protocol(protocol),
-            Source::Topic(topic) => passages.add_topic(topic),
-            Source::Chapter(subject) => passages.add_chapter(subject),
-        }
-        passages.all
-    })
-}
+/// A subject is stored as its number.
+mod by_number {
+    use crate::subjects::{Subject, numbered};
+    use serde::de::Error;
+    use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
-/// A sandbox is indexed only by its ID and its protocol's name.
-pub fn is_sandbox(listed: &Listed) -> bool {
-    listed.scenario_spec.id.ends_with(SANDBOX_SUFFIX)
-}
-
-/// The thirty-second answer of a subject's chapter, if it has one.
-pub(crate) fn answer_of(subject: &Subject) -> Option<Text> {
-    paragraphs_of(subject)
-        .find(|paragraph| paragraph.kind == Kind::Answer)
-        .map(|answer| Text::new(answer.en, answer.zh))
-}
-
-fn paragraphs_of(subject: &Subject) -> impl Iterator<Item = &'static Paragraph> + use<> {
-    let id = subject.chapter();
-    paragraphs().iter().filter(move |paragraph| id.as_deref() == Some(paragraph.chapter))
-}
-
-enum Source {
-    /// By its index.
-    Scenario(usize),
-    Protocol(&'static dyn Protocol),
-    Topic(&'static Topic),
-    Chapter(&'static Subject),
-}
-
-struct Passages<'a> {
-    scenarios: &'a [Listed],
-    all: Vec<Passage>,
-}
-
-impl Passages<'_> {
-    fn add(&mut self, field: Field, text: Text, scenarios: Vec<(usize, u32)>) {
-        if !scenarios.is_empty() {
-            self.all.push(Passage { field, text, scenarios, paragraph: None });
-        }
+    pub fn serialize<S: Serializer>(subject: &&Subject, serializer: S) -> Result<S::Ok, S::Error> {
+        numbered().position(|(_, other)| std::ptr::eq(other, *subject)).serialize(serializer)
     }
 
-    /// The index of a scenario, or of a protocol's first one.
-    fn index_of(&self, id: &str) -> Option<usize> {
-        let scenario = self.scenarios.iter().position(|listed| listed.scenario_spec.id == id);
-        scenario.or_else(|| self.scenarios.iter().position(|listed| listed.protocol.id() == id))
+    pub fn deserialize<'de, D: Deserializer<'de>>(deserializer: D) -> Result<&'static Subject, D::Error> {
+        let found = Option::deserialize(deserializer)?.and_then(|position| numbered().nth(position));
+        found.map(|(_, subject)| subject).ok_or_else(|| D::Error::custom("no such subject"))
     }
-
-    fn add_scenario(&mut self, position: usize) {
-        let entry = self.scenarios[position].scenario_spec;
-        if !is_sandbox(&self.scenarios[position]) {
-            self.add(Field::Question, entry.question.clone(), vec![(position, 10)]);
-            self.add(Field::Answer, entry.answer.clone(), vec![(position, 6)]);
-        }
-        self.add(Field::Id, Text::same(entry.id), vec![(position, 7)]);
-    }
-
-    fn add_topic(&mut self, topic: &Topic) {
-        let named: Vec<_> = topic.scenarios.iter().filter_map(|id| Some((self.index_of(id)?, 6))).collect();
-        for word in topic.words {
-            self.add(Field::Keyword, Text::same(word), named.clone());
-        }
-    }
-
-    fn add_chapter(&mut self, subject: &'static Subject) {
-        for paragraph @ Paragraph { scenario, kind, en, zh, .. } in paragraphs_of(subject) {
-            let position = self.index_of(scenario);
-            let shown_by = Vec::from_iter(position.map(|position| (position, 5)));
-            if *kind == Kind::Answer {
-                self.add(Field::Chapter(subject), subject.name.clone(), shown_by.clone());
-                self.add(Field::Chapter(subject), subject.question.clone(), shown_by.clone());
-            }
-            let text = Text::new(en, zh);
-            self.all.push(Passage {
-                field: Field::Chapter(subject),
-                text,
-                scenarios: shown_by,
-                paragraph: Some(paragraph),
-            });
-        }
-    }
-
-    fn add_protocol(&mut self, protocol: &'static dyn Protocol) {
-        let mut own: Vec<(usize, Listed)> =
-            self.scenarios.iter().copied().enumerate().filter(|(_, it)| it.protocol.id() == protocol.id()).collect();
-        let Some(&(first, _)) = own.first() else { return };
-        self.add(Field::Protocol, protocol.name(), own.iter().map(|(position, _)| (*position, 8)).collect());
-
-        own.retain(|(_, listed)| !is_sandbox(listed));
-        let weighted = |weight: u32, applies: &dyn Fn(&Listed) -> bool| -> Vec<(usize, u32)> {
-            own.iter().filter(|(_, listed)| applies(listed)).map(|(position, _)| (*position, weight)).collect()
-        };
-        self.add(Field::Description, protocol.summary(), vec![(first, 4)]);
-        for term in protocol.terms() {
-            self.add(Field::Description, explained(&term.label, &term.gloss), vec![(first, 2)]);
-        }
-        for text in protocol.not_modelled() {
-            self.add(Field::NotModelled, text.clone(), vec![(first, INHERITED)]);
-        }
-        for property in protocol.properties() {
-            self.add(Field::Property, property.title.clone(), weighted(4, &|it| it.scenario_spec.about == property.id));
-        }
-        for fault in protocol.custom_faults() {
-            let has_key = |written: &&str| written.split([':', '.']).any(|part| part == fault.key);
-            let injects = |it: &Listed| it.scenario_spec.faults.iter().any(has_key);
-            self.add(Field::Fault, explained(&fault.name, &fault.help), weighted(4, &injects));
-        }
-        for parameter in protocol.parameters() {
-            let Parameter { key, name, help, source, kind } = parameter;
-            let value =
-                |it: &Listed| it.scenario_spec.parameters.iter().find(|(set, _)| set == key).map(|(_, value)| *value);
-            let en = sentences(&help.en, &source.en, ". ");
-            let zh = sentences(&help.zh, &source.zh, "。");
-            let text = say!("{name} ({key}): {en}", "{}（{key}）：{zh}", name.zh);
-            let scenarios = [weighted(3, &|it| value(it).is_some()), weighted(INHERITED, &|it| value(it).is_none())];
-            self.add(Field::Setting, text, scenarios.concat());
-            let ParameterKind::Choice(choices) = kind else { continue };
-            for choice in *choices {
-                let text = explained(name, &choice.name);
-                let choosing = weighted(5, &|it| value(it) == Some(choice.key));
-                if choosing.is_empty() {
-                    self.add(Field::Setting, text, weighted(INHERITED, &|it| value(it).is_none()));
-                } else {
-                    self.add(Field::Choice, text, choosing);
-                }
-            }
-        }
-    }
-}
-
-fn explained(name: &Text, explanation: &Text) -> Text {
-    say!("{name}: {explanation}", "{}：{}", name.zh, explanation.zh)
-}
-
-/// Joins two texts, either of which may be empty or end in a full stop already.
-fn sentences(first: &str, second: &str, stop: &str) -> String {
-    if first.is_empty() || second.is_empty() {
-        return [first, second].concat();
-    }
-    [first.trim_end_matches(stop.trim()), second].join(stop)
 }

@@ -61,7 +61,7 @@ pub fn rank(
         let passage = &index.passages[position];
         let Field::Chapter(subject) = passage.field else { return None };
         let paragraph = passage.paragraph.filter(|_| share(evidence[position].terms) >= STOP_ASKED_MIN)?;
-        let [question, _] = paragraph.parts()?;
+        let [question, _] = passage.parts()?;
 
         let names = [&subject.name.en, &subject.name.zh].map(|it| spelling(it));
         let is_stop = matches!(paragraph.kind, Kind::Stop { .. });

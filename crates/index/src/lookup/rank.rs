@@ -10,7 +10,7 @@
 use super::chapters::{self, Ranked};
 use super::evidence::{Evidence, has_phrase};
 use super::index::Index;
-use super::passages::{Field, INHERITED, is_sandbox};
+use super::passages::{Field, INHERITED};
 use super::query::{Query, Terms, sum_over};
 use super::tokens::{joined, keys};
 use super::{Coverage, Hit, Results, questions, stops};
@@ -138,7 +138,8 @@ impl<'a> Ranker<'a> {
     }
 
     fn hit(&self, scenario: usize, reasons: Vec<usize>) -> Hit {
-        Hit { listed: self.index.scenarios[scenario], reasons }
+        let entry = &self.index.scenarios[scenario];
+        Hit { id: entry.id, question: entry.question.clone(), reasons }
     }
 
     fn explained(&self, candidate: &Candidate) -> Hit {
@@ -217,8 +218,7 @@ impl<'a> Ranker<'a> {
         let mut mentions = index.containing(&index.tokens(&word.keys)).into_iter();
         let is_mentioned = mentions.any(|passage| !matches!(self.field(passage), Field::NotModelled));
         let name = if word.keys == *keys || joined(word.text) == letters { typed.as_str() } else { word.text };
-        let indices =
-            topic.scenarios.iter().filter_map(|id| index.scenarios.iter().position(|it| it.scenario_spec.id == *id));
+        let indices = topic.scenarios.iter().filter_map(|id| index.scenarios.iter().position(|it| it.id == *id));
         ((!is_mentioned).then(|| name.to_owned()), indices.map(|position| self.hit(position, Vec::new())).collect())
     }
 
@@ -247,7 +247,7 @@ impl<'a> Ranker<'a> {
         let suffix = self.index.tokens(&keys(SANDBOX_SUFFIX));
         let mut forms = self.query.terms.iter().flat_map(|term| term.forms.iter().chain(&term.synonyms));
         let wants_sandbox = forms.any(|form| form.ends_with(&suffix));
-        let is_wanted = |it: &Candidate| wants_sandbox || !is_sandbox(&self.index.scenarios[it.scenario]);
+        let is_wanted = |it: &Candidate| wants_sandbox || !self.index.scenarios[it.scenario].is_sandbox();
         candidates.retain(|candidate| !candidate.reasons.is_empty() && is_wanted(candidate));
         let total = self.weigh(self.query.countable());
         let is_full = |it: &Candidate| it.terms & self.required == self.required;
@@ -357,7 +357,7 @@ impl<'a> Ranker<'a> {
 }
 
 fn has(hits: &[Hit], hit: &Hit) -> bool {
-    hits.iter().any(|other| other.listed.scenario_spec.id == hit.listed.scenario_spec.id)
+    hits.iter().any(|other| other.id == hit.id)
 }
 
 /// Appends the hits that are new, up to a length.

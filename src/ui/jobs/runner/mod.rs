@@ -92,7 +92,9 @@ fn begin_sliced(inquiry: u32, task: Task, on_event: Callback<JobEvent>) -> Slice
     let slot = SlicedTaskSlot::default();
     let wanted = Rc::downgrade(&slot);
     spawn_local(async move {
-        let is_loaded = chunks::load_searches().await;
+        // Only a comparison's table runs protocols that the page does not show.
+        let need = if matches!(task, Task::FillTable(..)) { "searches *" } else { "searches" };
+        let is_loaded = chunks::load_named(need).await;
         let Some(slot) = wanted.upgrade() else { return };
         if is_loaded {
             slot.replace(Some(SlicedTask::begin(inquiry, task, on_event)));

@@ -1,85 +1,89 @@
-//! Scenario lists, with each scenario's question, thumbnail and verdict. Only the listed scenarios are simulated, one
-//! at a time and in slices between other work.
+//! Scenario lists, with each scenario's question, thumbnail and verdict.
 
+use super::{computed, published};
 use crate::ui::chunks::use_chunks;
-use crate::ui::environment::now_ms;
 use crate::ui::icon::glyph;
 use crate::ui::page::thumbnail::thumbnail;
-use faultline_figure::ShownRun;
-use faultline_picture::thumbnail::Thumbnail;
 use faultline_scenario::catalogue::{Listed, scenarios_of};
-use faultline_scenario::run::IncrementalRun;
-use faultline_sim::driver::Limits;
 use faultline_state::address::{self, CATALOGUE};
-use faultline_state::verdict;
-use faultline_text::{Language, Text};
-use gloo::timers::callback::Interval;
+use faultline_state::run_summary::RunSummary;
+use faultline_text::Language;
+use std::cell::RefCell;
 use std::rc::Rc;
+use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-/// The page simulates for one slice in every period, and otherwise stays responsive.
-const PERIOD_MS: u32 = 40;
-const SLICE_MS: f64 = 12.0;
-/// How many actions are simulated between two looks at the clock.
-const ACTIONS: u32 = 50;
-
-/// The thumbnail and the verdict of a listed scenario.
 #[derive(Clone, PartialEq)]
-pub(super) struct RunSummary {
-    id: &'static str,
-    picture: Rc<Thumbnail>,
-    status: verdict::PropertyStatus,
-    /// "All decisions agree", or the violation.
-    verdict: Text,
+enum Summary {
+    Requested,
+    Unpublished,
+    Known(RunSummary),
 }
 
-impl RunSummary {
-    fn of(listed: Listed, run: &ShownRun) -> RunSummary {
-        let asked = run.asked();
-        let (status, verdict) = match asked {
-            Some(result) => (verdict::at_end(result), run.verdict_text(result, run.len().saturating_sub(1)).clone()),
-            None => (verdict::PropertyStatus::Undecided, Text::NONE),
-        };
-        RunSummary { id: listed.scenario_spec.id, picture: Rc::new(Thumbnail::of(run)), status, verdict }
+/// The summaries so far, by their scenarios' IDs.
+#[derive(Clone, Default)]
+pub(super) struct Summaries(Rc<RefCell<Vec<(&'static str, Summary)>>>);
+
+impl Summaries {
+    fn get(&self, id: &str) -> Option<Summary> {
+        self.0.borrow().iter().find(|(other, _)| *other == id).map(|(_, summary)| summary.clone())
+    }
+
+    fn set(&self, id: &'static str, summary: Summary) {
+        let mut all = self.0.borrow_mut();
+        all.retain(|(other, _)| *other != id);
+        all.push((id, summary));
+    }
+
+    fn picture(&self, id: &str) -> Html {
+        html! {
+            <span class="picture">
+                if let Some(Summary::Known(summary)) = self.get(id) {
+                    { thumbnail(summary.paths.iter().map(|(class, path)| (*class, path.as_str()))) }
+                }
+            </span>
+        }
     }
 }
 
-/// The summaries computed so far.
-pub(super) type Summaries = Rc<Vec<RunSummary>>;
-
-fn summary_of<'a>(known: &'a Summaries, listed: &Listed) -> Option<&'a RunSummary> {
-    known.iter().find(|summary| summary.id == listed.scenario_spec.id)
-}
-
-/// Simulates the next scenario that has no summary yet, after a pause.
+/// Fetches the summaries of these scenarios. Those that are not published are simulated, one at a time.
 #[hook]
-pub(super) fn use_outcomes(shown: &[Listed]) -> Summaries {
-    let known = use_state_eq(Summaries::default);
-    let next = shown.iter().find(|listed| summary_of(&known, listed).is_none()).copied();
+pub(super) fn use_summaries(shown: Vec<&'static str>) -> Summaries {
+    let summaries = (*use_memo((), |()| Summaries::default())).clone();
+    let rerender = use_force_update();
+    let settle = {
+        let summaries = summaries.clone();
+        Callback::from(move |(id, summary)| {
+            summaries.set(id, summary);
+            rerender.force_update();
+        })
+    };
+
+    let next = shown.iter().copied().find(|id| summaries.get(id) == Some(Summary::Unpublished));
+    let is_loaded = use_chunks(next.map(|id| format!("later {id}")));
     {
-        let known = known.clone();
-        use_effect_with(next.map(|listed| listed.scenario_spec.id), move |_| {
-            let waiting = next.map(|listed| {
-                let mut simulation = None;
-                Interval::new(PERIOD_MS, move || {
-                    let deadline = now_ms() + SLICE_MS;
-                    let mut run =
-                        simulation.take().unwrap_or_else(|| IncrementalRun::new(listed.scenario(), Limits::default()));
-                    while !run.advance(ACTIONS) {
-                        if now_ms() > deadline {
-                            simulation = Some(run);
-                            return;
-                        }
-                    }
-                    let mut more = (**known).clone();
-                    more.push(RunSummary::of(listed, &run.finish().into()));
-                    known.set(Rc::new(more));
-                })
-            });
-            move || drop(waiting)
+        let settle = settle.clone();
+        use_effect_with(next.filter(|_| is_loaded), move |next| {
+            let simulate = |listed: Listed| {
+                let id = listed.scenario_spec.id;
+                computed::summary(listed, settle.reform(move |summary| (id, Summary::Known(summary))))
+            };
+            let simulation = next.and_then(|id| CATALOGUE.find(id)).map(simulate);
+            move || drop(simulation)
         });
     }
-    (*known).clone()
+
+    let requested = summaries.clone();
+    use_effect_with(shown, move |shown| {
+        for id in shown.iter().copied().filter(|id| requested.get(id).is_none()) {
+            requested.set(id, Summary::Requested);
+            let settle = settle.clone();
+            spawn_local(async move {
+                settle.emit((id, published::summary(id).await.map_or(Summary::Unpublished, Summary::Known)));
+            });
+        }
+    });
+    summaries
 }
 
 #[derive(Clone, PartialEq, Properties)]
@@ -91,10 +95,8 @@ pub struct ScenarioThumbnailProps {
 /// The thumbnail of a single scenario.
 #[component]
 pub fn ScenarioThumbnail(ScenarioThumbnailProps { id }: &ScenarioThumbnailProps) -> Html {
-    let is_loaded = use_chunks(Some((*id).to_owned()));
-    let listed = is_loaded.then(|| CATALOGUE.find(id)).flatten();
-    let known = use_outcomes(listed.as_slice());
-    html! { <span class="picture">if let Some(summary) = listed.and_then(|listed| summary_of(&known, &listed)) { { thumbnail(&summary.picture) } }</span> }
+    let summaries = use_summaries(vec![*id]);
+    summaries.picture(id)
 }
 
 #[derive(Clone, PartialEq, Properties)]
@@ -108,27 +110,26 @@ pub struct RunsProps {
 #[component]
 pub fn Runs(RunsProps { language, protocol }: &RunsProps) -> Html {
     let shown: Vec<Listed> = CATALOGUE.protocol(protocol).into_iter().flat_map(scenarios_of).collect();
-    let known = use_outcomes(&shown);
-    let line = |listed: &Listed| {
-        entry(*language, listed, &known, listed.scenario_spec.question.in_language(*language).into(), Html::default())
+    let summaries = use_summaries(shown.iter().map(|listed| listed.scenario_spec.id).collect());
+    let line = |Listed { scenario_spec, .. }: &Listed| {
+        let question = scenario_spec.question.in_language(*language).into();
+        entry(*language, scenario_spec.id, &summaries, question, Html::default())
     };
     html! { <ul class="runs">{ for shown.iter().map(line) }</ul> }
 }
 
 /// A scenario's item in a list; `notes` follow its question.
-pub(super) fn entry(language: Language, listed: &Listed, known: &Summaries, question: Html, notes: Html) -> Html {
-    let translate = |text: &Text| text.in_language(language).to_owned();
-    let summary = summary_of(known, listed);
+pub(super) fn entry(language: Language, id: &'static str, summaries: &Summaries, question: Html, notes: Html) -> Html {
     html! {
-        <li key={listed.scenario_spec.id}>
-            <a class="entry" href={address::of_scenario(listed.scenario_spec.id)}>
+        <li key={id}>
+            <a class="entry" href={address::of_scenario(id)}>
                 <span class="asks">{ question }</span>
                 { notes }
-                <span class="picture">if let Some(summary) = summary { { thumbnail(&summary.picture) } }</span>
+                { summaries.picture(id) }
                 <span class="ends">
-                    if let Some(summary) = summary {
+                    if let Some(Summary::Known(summary)) = summaries.get(id) {
                         { glyph(summary.status) }
-                        <span>{ translate(&summary.verdict) }</span>
+                        <span>{ summary.verdict.in_language(language) }</span>
                     }
                 </span>
             </a>

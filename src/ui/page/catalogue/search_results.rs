@@ -1,58 +1,28 @@
 //! The results of a search: the questions that match, the chapters to read, how well the catalogue covers the query, and the scenarios with the
 //! reason for each.
 
-use super::scenario_list::{entry, use_outcomes};
+use super::lookup::use_lookup;
+use super::scenario_list::{entry, use_summaries};
+use super::tools;
+use crate::ui::environment;
 use crate::ui::page::subjects::{beginning, chapter};
-use crate::ui::{environment, history, shop, sql};
 use faultline_index::front::INTERVIEW;
 use faultline_index::interview::folder_of;
 use faultline_index::lookup::{
-    ANSWER_ANCHOR, Chapter, Coverage, Excerpt, Field, Hit, Indexer, Lookup, Question, Reason,
+    ANSWER_ANCHOR, Chapter, Coverage, Excerpt, Field, Hit, Lookup, Question, Reason, languages_for,
 };
 use faultline_index::subjects::Subject;
-use faultline_scenario::catalogue::Listed;
-use faultline_state::address::{CATALOGUE, of_comparison};
+use faultline_state::address::of_comparison;
 use faultline_state::words;
 use faultline_text::say;
 use faultline_text::{Language, Text};
-use gloo::timers::callback::Interval;
-use std::cell::RefCell;
-use std::ops::ControlFlow;
-use std::rc::Rc;
 use yew::prelude::*;
 
-/// Each listed scenario is simulated for its picture, so the list is limited.
+/// Each listed scenario takes a request or a simulation for its picture, so the list is limited.
 const SHOWN_MAX: usize = 30;
 
 const RELATED: Text = Text::new("Related", "相关场景");
 const SEARCHING: Text = Text::new("Searching…", "正在搜索…");
-
-thread_local! {
-    /// Built for the first search, and kept when the field is cleared.
-    static LOOKUP: RefCell<Option<Rc<Lookup>>> = const { RefCell::new(None) };
-}
-
-/// The index, once it is built. It is built in steps, between which the field takes input.
-#[hook]
-fn use_lookup() -> Option<Rc<Lookup>> {
-    let lookup = LOOKUP.with_borrow(Clone::clone);
-    let rerender = use_force_update();
-    use_effect_with(lookup.is_some(), move |is_built| {
-        let steps = (!is_built).then(|| {
-            let mut indexer = Some(Indexer::new(CATALOGUE));
-            Interval::new(1, move || match indexer.take().map(Indexer::step) {
-                Some(ControlFlow::Continue(next)) => indexer = Some(next),
-                Some(ControlFlow::Break(lookup)) => {
-                    LOOKUP.set(Some(Rc::new(lookup)));
-                    rerender.force_update();
-                }
-                None => {}
-            })
-        });
-        move || drop(steps)
-    });
-    lookup
-}
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct SearchResultsProps {
@@ -64,7 +34,7 @@ pub struct SearchResultsProps {
 
 /// A listed scenario, with its question and the reasons already rendered.
 struct Row {
-    listed: Listed,
+    id: &'static str,
     question: Html,
     reasons: Html,
 }
@@ -82,7 +52,7 @@ struct Shown {
 #[component]
 pub fn SearchResults(props: &SearchResultsProps) -> Html {
     let language = props.language;
-    let lookup = use_lookup();
+    let lookup = use_lookup(languages_for(&props.query, language));
     let shown = use_memo((props.query.clone(), language, lookup.is_some()), |(query, ..)| match &lookup {
         Some(lookup) => Shown::of(lookup, query, language),
         None => {
@@ -90,11 +60,10 @@ pub fn SearchResults(props: &SearchResultsProps) -> Html {
             Shown { heading, ..Shown::default() }
         }
     });
-    let listed: Vec<Listed> = shown.matches.iter().chain(&shown.related).map(|row| row.listed).collect();
-    let known = use_outcomes(&listed);
+    let summaries = use_summaries(shown.matches.iter().chain(&shown.related).map(|row| row.id).collect());
     let list = |rows: &[Row]| {
         let rows =
-            rows.iter().map(|row| entry(language, &row.listed, &known, row.question.clone(), row.reasons.clone()));
+            rows.iter().map(|row| entry(language, row.id, &summaries, row.question.clone(), row.reasons.clone()));
         html! { <ul class="runs">{ for rows }</ul> }
     };
     let omitted = shown.omitted;
@@ -117,29 +86,28 @@ impl Shown {
     fn of(lookup: &Lookup, query: &str, language: Language) -> Shown {
         let results = lookup.search(query);
         let rows = |hits: &[Hit]| -> Vec<Row> {
-            hits.iter().take(SHOWN_MAX).map(|hit| row(hit.listed, results.reasons(hit, language), language)).collect()
+            hits.iter().take(SHOWN_MAX).map(|hit| row(hit, results.reasons(hit, language), language)).collect()
         };
         let chapters = results.closest_chapters(language);
-        let is_shop = shop::matches_query(query);
-        let is_history = history::matches_query(query);
-        let is_sql = sql::matches_query(query);
+        let [sql, shop, history] = [tools::sql, tools::shop, tools::history].map(|tool| tool(query, language));
+        let has_tool = sql.is_some() || shop.is_some() || history.is_some();
         let is_empty = results.matches.is_empty() && results.related.is_empty();
         let summary =
             if is_empty && results.coverage == Coverage::Partial { words::NO_MATCH } else { results.summary() };
         let class = if results.matches.is_empty() && chapters.is_empty() { "summary none" } else { "summary muted" };
-        let admission = results.admission().filter(|_| !(is_shop || is_history || is_sql));
+        let admission = results.admission().filter(|_| !has_tool);
         let questions = results.questions(language);
-        let has_nothing = is_empty && chapters.is_empty() && questions.is_empty() && !(is_shop || is_history || is_sql);
+        let has_nothing = is_empty && chapters.is_empty() && questions.is_empty() && !has_tool;
         let heading = html! {
             <>
                 if let Some(admission) = admission { <p class="summary muted" role="status">{ admission.in_language(language) }</p> }
                 { for questions.iter().map(|question| question_card(question, language)) }
                 { for results.comparisons().into_iter().filter_map(|subject| comparison_link(subject, language)) }
-                if is_sql { { sql::search_link(query, language) } }
+                { sql }
                 { for chapters.iter().map(|chapter| card(chapter, language)) }
-                if is_shop { { shop::search_link(language) } }
-                if is_history { { history::search_link(language) } }
-                if !(is_empty && (is_shop || is_history || is_sql)) {
+                { shop }
+                { history }
+                if !(is_empty && has_tool) {
                     <p {class} role="status">{ summary.in_language(language) }</p>
                 }
             </>
@@ -184,8 +152,8 @@ fn card(Chapter { subject, title, answer }: &Chapter, language: Language) -> Htm
 }
 
 /// A match in the question is marked in place; every other reason gets a line.
-fn row(listed: Listed, reasons: Vec<Reason>, language: Language) -> Row {
-    let asked = listed.scenario_spec.question.in_language(language);
+fn row(hit: &Hit, reasons: Vec<Reason>, language: Language) -> Row {
+    let asked = hit.question.in_language(language);
     let (in_question, others): (Vec<Reason>, Vec<Reason>) =
         reasons.into_iter().partition(|reason| matches!(reason.field, Field::Question));
     let line = |Reason { field, excerpt }: &Reason| {
@@ -193,7 +161,7 @@ fn row(listed: Listed, reasons: Vec<Reason>, language: Language) -> Row {
         html! { <span class="reason small muted">{ label }{ marked(excerpt) }</span> }
     };
     let question = in_question.first().map_or_else(|| Html::from(asked), |reason| marked(&reason.excerpt));
-    Row { listed, question, reasons: others.iter().map(line).collect() }
+    Row { id: hit.id, question, reasons: others.iter().map(line).collect() }
 }
 
 fn marked(excerpt: &Excerpt) -> Html {

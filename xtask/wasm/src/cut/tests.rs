@@ -1,11 +1,11 @@
-use super::{Goal, Split, parse};
+use super::Split;
 use crate::fixture::Data::{Location, Pointer, Text, Variable, Vtable};
 use crate::fixture::Step::{Call, CallIndirect, Use};
 use crate::fixture::{FENCING, LEASE, MAIN, Machine, Planned, Program, RAFT};
+use crate::parse;
 use walrus::Module;
 
-const LIST: &str = "[linked]\nlink\n[later]\nexport\n";
-const GOALS: [Goal; 2] = [Goal::Size, Goal::Speed];
+const LIST: &str = "linked: link\nlater + linked: export\nlanguage: lang\n";
 
 /// The main module and the chunks, validated.
 fn modules(split: &Split) -> Vec<Module> {
@@ -22,24 +22,25 @@ fn assert_runs(planned: &Planned, expected: &[&str]) {
     let without_loads: Vec<&str> = expected.iter().copied().filter(|line| !line.starts_with("load ")).collect();
     let linked = &planned.linked;
     assert_eq!(linked.run(&mut Machine::start(std::slice::from_ref(&linked.module), None)), without_loads, "unsplit");
-    for goal in GOALS {
-        let modules = modules(&planned.split(goal));
-        let mut machine = Machine::start(&modules, Some(&planned.plan));
-        assert_eq!(linked.run(&mut machine), expected, "first run");
-        assert_eq!(linked.run(&mut machine), without_loads, "second run");
-    }
+
+    let modules = modules(&planned.split());
+    let mut machine = Machine::start(&modules, Some(&planned.plan));
+    assert_eq!(linked.run(&mut machine), expected, "first run");
+    assert_eq!(linked.run(&mut machine), without_loads, "second run");
 }
 
 /// A program with every kind of reference between the main module and chunks.
 fn mixed() -> Planned {
-    Program::new(&[Use("TITLE"), Call(LEASE), CallIndirect(FENCING), Use("PROTOCOL"), Call("export::svg")])
+    Program::new(&[Use("TITLE"), Use("LEASE"), Use("FENCING"), Use("RAFT"), Call("export::svg")])
         .function(LEASE, &[Call("util::expire"), Use("SHARED"), Use("LOCATION")])
         .function(FENCING, &[CallIndirect("util::expire"), Use("COUNT")])
         .function(RAFT, &[Use("SHARED"), Call("link::open")])
-        .large("util::expire", &[Use("EXPIRED")])
+        .sized("util::expire", 4_000, &[Use("EXPIRED")])
         .function("link::open", &[Use("TITLE")])
-        .function("export::svg", &[Use("SVG"), CallIndirect(LEASE)])
-        .data("PROTOCOL", Vtable(RAFT))
+        .function("export::svg", &[Use("SVG"), Use("LEASE")])
+        .data("LEASE", Vtable(LEASE))
+        .data("FENCING", Vtable(FENCING))
+        .data("RAFT", Vtable(RAFT))
         .data("TITLE", Text("the page's title"))
         .data("SHARED", Text("text of two families"))
         .data("EXPIRED", Text("the lock has expired"))
@@ -51,13 +52,13 @@ fn mixed() -> Planned {
 }
 
 #[test]
-fn a_call_loads_its_chunk_after_the_dependencies_and_only_once() {
-    let planned = Program::calling(&["export::svg", "export::png", RAFT])
+fn a_call_loads_its_chunk_after_its_bases_and_only_once() {
+    let planned = Program::calling(&["export::svg", "export::png", "lang::run"])
         .function("export::svg", &[])
         .function("export::png", &[])
-        .function(RAFT, &[])
+        .function("lang::run", &[])
         .plan(LIST);
-    let expected = [MAIN, "load linked", "load later", "export::svg", "export::png", "load consensus/raft", RAFT];
+    let expected = [MAIN, "load linked", "load later", "export::svg", "export::png", "load language", "lang::run"];
     assert_runs(&planned, &expected);
 }
 
@@ -84,7 +85,7 @@ fn a_function_pointer_works_before_its_chunk_is_loaded() {
         .data("VTABLE", Vtable(RAFT))
         .plan(LIST);
     let pointers = [MAIN, "load linked", "link::open", "load later", "export::svg", "export::escape"];
-    assert_runs(&planned, &[&pointers[..], &["load consensus/raft", RAFT]].concat());
+    assert_runs(&planned, &[&pointers[..], &["load consensus", "load consensus/raft.sandbox", RAFT]].concat());
 }
 
 #[test]
@@ -92,21 +93,19 @@ fn a_duplicated_vtable_works_in_whichever_chunk_is_loaded_first() {
     let program = |order| {
         Program::calling(order)
             .function("export::svg", &[Use("POINTER")])
-            .function(RAFT, &[Use("POINTER")])
+            .function("lang::run", &[Use("POINTER")])
             .function("util::method", &[Use("TEXT")])
             .data("POINTER", Pointer("VTABLE"))
             .data("VTABLE", Vtable("util::method"))
             .data("TEXT", Text("text"))
             .plan(LIST)
     };
-    let start = [MAIN, "load linked"];
-    let raft = "load consensus/raft";
-    let method = ["util::method", "text"];
-    let planned = program(&["export::svg", RAFT]);
-    assert_eq!(planned.chunks_with("VTABLE"), ["later", "consensus/raft"]);
-    assert_runs(&planned, &[&start[..], &["load later", "export::svg", raft], &method, &[RAFT], &method].concat());
-    let expected = [start, [raft, RAFT], method, ["load later", "export::svg"], method].concat();
-    assert_runs(&program(&[RAFT, "export::svg"]), &expected);
+    let export = ["load linked", "load later", "export::svg", "util::method", "text"];
+    let language = ["load language", "lang::run", "util::method", "text"];
+    let planned = program(&["export::svg", "lang::run"]);
+    assert_eq!(planned.with_object("VTABLE"), ["later", "language"]);
+    assert_runs(&planned, &[&[MAIN][..], &export, &language].concat());
+    assert_runs(&program(&["lang::run", "export::svg"]), &[&[MAIN][..], &language, &export].concat());
 }
 
 #[test]
@@ -115,11 +114,20 @@ fn code_and_data_are_loaded_before_they_are_used() {
     let shared = "text of two families";
     let expire = ["util::expire", "the lock has expired"];
     let expected: [&[&str]; 8] = [
-        &[MAIN, title, "load linked", "load locks", "load locks/lease", LEASE],
+        &[MAIN, title, "load locks", "load locks/lease.sandbox", LEASE],
         &expire,
-        &[shared, "load locks/fencing", FENCING],
+        &[shared, "load locks/fencing.sandbox", FENCING],
         &expire,
-        &["a mutable counter", "load consensus/raft", RAFT, shared, "link::open", title],
+        &[
+            "a mutable counter",
+            "load consensus",
+            "load consensus/raft.sandbox",
+            RAFT,
+            shared,
+            "load linked",
+            "link::open",
+            title,
+        ],
         &["load later", "export::svg", "a picture's header", LEASE],
         &expire,
         &[shared],
@@ -130,9 +138,9 @@ fn code_and_data_are_loaded_before_they_are_used() {
 #[test]
 fn moved_code_and_data_are_only_in_their_chunks() {
     let planned = mixed();
-    let modules = modules(&planned.split(Goal::Size));
+    let modules = modules(&planned.split());
     let holders = |holds: &dyn Fn(&Module) -> bool| -> Vec<&str> {
-        let names = ["main"].into_iter().chain(planned.plan.chunks.iter().map(String::as_str));
+        let names = ["main"].into_iter().chain(planned.plan.chunks.iter().map(|chunk| &*chunk.name));
         names.zip(&modules).filter(|(_, module)| holds(module)).map(|(name, _)| name).collect()
     };
     let with_text = |text: &str| {
@@ -141,7 +149,7 @@ fn moved_code_and_data_are_only_in_their_chunks() {
     assert_eq!(with_text("the page's title"), ["main"]);
     assert_eq!(with_text("a mutable counter"), ["main"]);
     assert_eq!(with_text("the lock has expired"), ["locks"]);
-    assert_eq!(with_text("text of two families"), ["consensus/raft", "locks/lease"]);
+    assert_eq!(with_text("text of two families"), ["consensus", "locks/lease.sandbox"]);
     assert_eq!(with_text("src/lease.rs"), ["later"]);
     assert_eq!(holders(&|module| module.funcs.iter_local().any(|(_, function)| function.size() >= 4_000)), ["locks"]);
 }
@@ -154,14 +162,15 @@ fn chunks_can_be_preloaded_in_any_order_and_twice_without_resetting_variables() 
     let mut unsplit = Machine::start(std::slice::from_ref(&linked.module), None);
     unsplit.memory[count] = b'A';
     let expected = linked.run(&mut unsplit);
-    for goal in GOALS {
-        let modules = modules(&planned.split(goal));
-        let mut machine = Machine::start(&modules, Some(&planned.plan));
-        machine.memory[count] = b'A';
-        let chunks = 0..planned.plan.chunks.len();
-        chunks.clone().chain(chunks.rev()).for_each(|chunk| machine.load(chunk));
-        assert_eq!(linked.run(&mut machine), expected);
+
+    let modules = modules(&planned.split());
+    let mut machine = Machine::start(&modules, Some(&planned.plan));
+    machine.memory[count] = b'A';
+    let chunks = 0..planned.plan.chunks.len();
+    for chunk in chunks.clone().chain(chunks.rev()) {
+        machine.load(chunk);
     }
+    assert_eq!(linked.run(&mut machine), expected);
 }
 
 #[test]
@@ -170,38 +179,9 @@ fn the_same_input_gives_the_same_bytes() {
         let names = ["export::a", "export::b", "export::c", "export::d", "export::e", "export::f"];
         names.iter().fold(Program::calling(&names), |program, name| program.function(name, &[])).plan(LIST)
     }
-    for (planned, goal) in [mixed, many_stubs].into_iter().flat_map(|planned| GOALS.map(|goal| (planned, goal))) {
+    for planned in [mixed, many_stubs] {
         // Every hash map has its own seed, so a dependence on iteration order shows within one process.
-        let [first, others @ ..] = [(); 4].map(|()| planned().split(goal));
+        let [first, others @ ..] = [(); 4].map(|()| planned().split());
         assert!(others.iter().all(|other| other.main_module == first.main_module && other.chunks == first.chunks));
     }
-}
-
-#[test]
-fn a_sandbox_loads_one_chunk_and_its_scenarios_the_rest() {
-    const SCENARIOS: &str = "<faultline_locks::lease::Lock as faultline_protocol::protocol::Protocol>::scenarios";
-    let planned = Program::calling(&[LEASE, SCENARIOS, RAFT])
-        .function(LEASE, &[Call("util::sort"), Use("VTABLE")])
-        .function(SCENARIOS, &[Call("util::sort"), Use("QUESTIONS")])
-        .function(RAFT, &[Call("util::sort"), Use("VTABLE")])
-        .function("util::sort", &[Use("TEXT")])
-        .function("util::method", &[])
-        .data("VTABLE", Vtable("util::method"))
-        .data("TEXT", Text("shared"))
-        .data("QUESTIONS", Text("questions"))
-        .plan("[sandboxes]\n");
-    assert!(planned.dependencies("locks/lease.sandbox").is_empty());
-    assert_eq!(planned.chunks_with("QUESTIONS"), ["locks/lease"]);
-
-    let sort = ["util::sort", "shared"];
-    let expected: [&[&str]; 7] = [
-        &[MAIN, "load locks/lease.sandbox", LEASE],
-        &sort,
-        &["util::method", "load linked", "load locks/lease", SCENARIOS],
-        &sort,
-        &["questions", "load consensus/raft.sandbox", RAFT],
-        &sort,
-        &["util::method"],
-    ];
-    assert_runs(&planned, &expected.concat());
 }

@@ -1,16 +1,23 @@
 use super::{Graph, LOADER, Symbol};
 use crate::fixture::Data::{Location, Pointer, Suffix, Text, Vtable};
 use crate::fixture::Step::{Call, CallIndirect, Use};
-use crate::fixture::{FENCING, LEASE, Linked, MAIN, Name, Program};
+use crate::fixture::{Linked, MAIN, Name, Program};
+use crate::parts;
+use crate::plan::Plan;
+use std::collections::HashSet;
 
-/// Which of these functions stay in the main module if every name is a boundary.
+fn main_module(graph: &Graph, modules: &str) -> HashSet<Symbol> {
+    Plan::of(graph, parts::parse(&format!("[test]\npart: {modules}"), "test").expect("a valid list")).main
+}
+
+/// Which of these functions stay in the main module if every module is listed.
 fn pinned<const N: usize>(linked: &Linked, graph: &Graph, names: [Name; N]) -> [bool; N] {
-    let main_module = graph.main_module(|_| true);
+    let main_module = main_module(graph, "a app");
     names.map(|name| main_module.contains(&Symbol::Function(linked.function(name))))
 }
 
 #[test]
-fn calls_addresses_and_pointers_are_followed_up_to_a_boundary() {
+fn calls_addresses_and_pointers_are_followed_up_to_a_part() {
     let linked = Program::new(&[Call("a::direct"), CallIndirect("a::indirect"), Use("POINTER"), Call("b::boundary")])
         .function("a::direct", &[Call(MAIN)])
         .function("a::indirect", &[])
@@ -22,7 +29,7 @@ fn calls_addresses_and_pointers_are_followed_up_to_a_boundary() {
         .data("VTABLE", Vtable("a::method"))
         .link();
     let graph = linked.graph();
-    let main_module = graph.main_module(|name| name.starts_with("b::"));
+    let main_module = main_module(&graph, "b");
     let mut names: Vec<&str> = main_module.iter().filter_map(Symbol::function).map(|id| graph.name(id)).collect();
     names.retain(|name| !name.is_empty());
     names.sort_unstable();
@@ -30,15 +37,14 @@ fn calls_addresses_and_pointers_are_followed_up_to_a_boundary() {
 }
 
 #[test]
-fn short_functions_are_not_boundaries() {
-    let names = ["a::short", "a::long", LEASE, FENCING];
-    let program = Program::calling(&names).sized("a::short", 38, &[]).sized("a::long", 40, &[]);
-    let linked = program.sized(LEASE, 10, &[]).sized(FENCING, 12, &[]).link();
-    assert_eq!(pinned(&linked, &linked.graph(), names), [true, false, true, false]);
+fn short_functions_enter_no_part() {
+    let names = ["a::short", "a::long"];
+    let linked = Program::calling(&names).sized("a::short", 38, &[]).sized("a::long", 40, &[]).link();
+    assert_eq!(pinned(&linked, &linked.graph(), names), [true, false]);
 }
 
 #[test]
-fn a_short_function_that_leads_to_much_data_is_a_boundary() {
+fn a_short_function_that_leads_to_much_data_enters_its_part() {
     let linked = Program::calling(&["a::little", "a::much"])
         .sized("a::little", 10, &[Use("TEXT")])
         .sized("a::much", 10, &[Use("POINTER")])
@@ -49,7 +55,7 @@ fn a_short_function_that_leads_to_much_data_is_a_boundary() {
 }
 
 #[test]
-fn exports_slice_copies_and_what_the_loader_calls_are_not_boundaries() {
+fn exports_slice_copies_and_what_the_loader_calls_enter_no_part() {
     const COPY: Name = "<a::A as alloc::slice::ConvertVec>::to_vec";
     let linked = Program::calling(&[COPY, "a::other"])
         .loader(&[Call("a::fetch")])
@@ -82,7 +88,7 @@ fn constants_count_as_addresses_only_in_functions_added_after_linking() {
     let linked = Program::new(&[Use("TEXT")]).data("TEXT", Text("text")).link();
     let keeps_text = |references| {
         let graph = Graph::of(&linked.module, references).expect("a graph");
-        graph.main_module(|_| false).contains(&Symbol::Object(linked.object("TEXT")))
+        main_module(&graph, "b").contains(&Symbol::Object(linked.object("TEXT")))
     };
     let mut added = linked.references();
     let mut without_addresses = linked.references();
