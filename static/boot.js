@@ -181,7 +181,7 @@
   const isProgram = (part) => whole(part).some(({ name }) => name === "language");
   const mentionsOwn = (text) => /(^|[/= ])own\b/.test(text);
 
-  /** The parts with these names. Three names stand for several. */
+  /** The parts with these names. Some names stand for several. */
   function called(...names) {
     if (names.includes("front")) names.push(`${frontProtocol}.sandbox`);
     // A copy of a catalogue program takes its labels from it.
@@ -191,7 +191,7 @@
 
   /** The parts that a link begins with. */
   function ofLink(link) {
-    if (/^(1\/?)?([?]((lang|theme)=\w+&?)*)?$/.test(link)) return called("front");
+    if (/^(1\/?)?([?]((lang|theme)=\w+&?)*)?$/.test(link) && !isInEmbed(link)) return called("front");
     const [, id = ""] = /^1\/([\w-]*)/.exec(link) ?? [];
     const own = mentioned(/^(1\/?)?([?]|$)/.test(link) ? frontProtocol : id);
     // The error page suggests the nearest of all scenarios.

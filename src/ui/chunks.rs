@@ -42,7 +42,7 @@ use faultline_protocol::Protocol;
 use faultline_protocol::scenario::SANDBOX_SUFFIX;
 use faultline_scenario::catalogue::scenarios_of;
 use faultline_scenario::link::Link;
-use faultline_scenario::program::{CODE, SOURCE_BYTES};
+use faultline_scenario::program::{CODE, ID as OWN, SOURCE_BYTES};
 use faultline_state::address::CATALOGUE;
 use js_sys::Promise;
 use wasm_bindgen::prelude::*;
@@ -50,7 +50,7 @@ use wasm_bindgen_futures::{JsFuture, spawn_local};
 use yew::prelude::*;
 
 /// Every protocol, with the code that handles input.
-pub const WHOLE_CATALOGUE: &str = "later *";
+const WHOLE_CATALOGUE: &str = "later *";
 /// All that a program can use, whatever is typed into it.
 pub const ANY_PROGRAM: &str = "later own";
 /// The page of an invalid link, behind which the front page's sandbox runs.
@@ -91,12 +91,22 @@ pub async fn load_for(link: &str) -> bool {
     }
 
     // What follows cannot be told from the link's text alone.
-    let Ok(Route::Run(id)) = address.route() else { return true };
-    if is_misspelt(id.text()) {
-        // The error page suggests the nearest of all scenarios.
+    let mut ids = Vec::new();
+    match address.route() {
+        Ok(Route::Run(id)) => ids.push(id.text()),
+        Ok(Route::Talk) => {}
+        _ => return true,
+    }
+    for other in address.pairs().filter(|pair| ["scene", "beside"].contains(&pair.key.text())) {
+        ids.extend(other.value.text().split(';').next());
+    }
+    if ids.iter().any(|id| is_unknown(id)) {
+        // The error suggests the nearest of all scenarios.
         return load_named(WHOLE_CATALOGUE).await && load_named(ERROR_PAGE).await;
     }
-    if let Some(need) = need_of_program(&address)
+
+    if ids.contains(&OWN)
+        && let Some(need) = need_of_program(&address)
         && !load_named(&need).await
     {
         return false;
@@ -104,16 +114,16 @@ pub async fn load_for(link: &str) -> bool {
     has(ERROR_PAGE) || Link::read(link, CATALOGUE).is_ok() || load_named(ERROR_PAGE).await
 }
 
-/// Whether an ID begins like a protocol's scenarios, but is none of them. `boot.js` knows only the protocols.
-fn is_misspelt(id: &str) -> bool {
-    let mut named = CATALOGUE.protocols().filter(|protocol| id.starts_with(protocol.id())).peekable();
+/// Whether an ID names no run. `boot.js` knows only the protocols, and has loaded those that it begins with.
+fn is_unknown(id: &str) -> bool {
+    let mut named = CATALOGUE.protocols().filter(|protocol| id.starts_with(protocol.id()));
     let has_id = |protocol: &'static dyn Protocol| {
         if id.ends_with(SANDBOX_SUFFIX) {
             return protocol.sandboxes().iter().any(|sandbox| sandbox.spec.id == id);
         }
         protocol.id() == id || scenarios_of(protocol).any(|listed| listed.scenario_spec.id == id)
     };
-    named.peek().is_some() && !named.any(has_id)
+    id != OWN && !named.any(has_id)
 }
 
 /// What a link's program needs beside the language: the engines, and the catalogue program whose labels a copy keeps.

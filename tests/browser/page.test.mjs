@@ -126,7 +126,7 @@ test("whoever is quicker than the rest of the page does not notice", async () =>
   const site = await serve();
   try {
     const visit = await open(browser, "about:blank", { origins: [site.origin, "null"], reducedMotion: "no-preference" });
-    for (const part of laterParts()) await visit.page.route(`**/${part}`, (route) => route.abort(), { times: 1 });
+    for (const part of chunkFiles().values()) await visit.page.route(`**/${part}`, (route) => route.abort(), { times: 1 });
     await visit.page.goto(site.url);
     await started(visit.page);
     await visit.page.keyboard.press("?");

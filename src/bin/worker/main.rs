@@ -1,8 +1,7 @@
 //! The web worker: long runs, searches, exports and the history checker. It is optimised for speed and loaded on first use.
 //! [`faultline_worker::message`] describes its messages.
 //!
-//! The entry points of the modules in `xtask/wasm/worker-modules.txt` are never inlined: that would move their code into the
-//! main module.
+//! Exports, chapters and reference models run as queued closures, which keeps them out of the main module (`xtask/wasm/parts.txt`).
 
 mod chapter;
 mod chunks;

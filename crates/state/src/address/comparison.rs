@@ -1,5 +1,4 @@
-//! Looks up the comparison that an address names. It is a module of its own so that the text of all comparisons stays out
-//! of the initial load (`xtask/wasm/modules.txt`).
+//! Looks up the comparison that an address names.
 
 use crate::ComparisonHandle;
 use faultline_catalogue::COMPARISONS;

@@ -44,7 +44,7 @@ pub const SEARCH: &str = "search";
 /// The value of `view` that stands for [`State::has_draft_error`].
 const DRAFT: &str = "draft";
 
-/// The sandbox on the front page. `xtask/wasm/modules.txt` names its protocol.
+/// The sandbox on the front page. `static/boot.js` names its protocol.
 pub(crate) const FRONT_SANDBOX: &str = "redis-lock-sandbox";
 
 /// The scenario of an embed whose link names none.

@@ -47,7 +47,7 @@ pub fn use_lookup(languages: Vec<Language>) -> Option<Rc<Lookup>> {
 async fn load(languages: Vec<Language>, arrived: Callback<(Vec<Language>, Corpus)>) {
     if let Some(corpus) = published::corpus(&languages).await {
         arrived.emit((languages, corpus));
-    } else if chunks::load_named(chunks::WHOLE_CATALOGUE).await {
+    } else if chunks::load_named("computed *").await {
         computed::corpus(arrived.reform(|corpus| (BOTH.to_vec(), corpus)));
     }
 }

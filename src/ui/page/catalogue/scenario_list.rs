@@ -60,7 +60,7 @@ pub(super) fn use_summaries(shown: Vec<&'static str>) -> Summaries {
     };
 
     let next = shown.iter().copied().find(|id| summaries.get(id) == Some(Summary::Unpublished));
-    let is_loaded = use_chunks(next.map(|id| format!("later {id}")));
+    let is_loaded = use_chunks(next.map(|id| format!("computed {id}")));
     {
         let settle = settle.clone();
         use_effect_with(next.filter(|_| is_loaded), move |next| {
