@@ -42,7 +42,7 @@
     }
   }
   root.lang = /^zh/.test(language) ? "zh-Hans" : "en";
-  // The first frame that stands in the page is not that of any other address. The front page has two.
+  // The first frame that stands in the page is not that of any other address, which keeps only its header. The front page has two.
   const front = /^#?(1\/)?$/;
   const isElsewhere = location.hash !== opens && !(front.test(opens) && front.test(location.hash));
   const isEmbed = (link) => /[?&]embed=1(&|$)/.test(link);
@@ -363,9 +363,6 @@
   });
   const module = (isElsewhere || !glue ? Promise.resolve() : seen).then(() => wasm && download(main, wasm));
   const parsed = new Promise((resolve) => addEventListener("DOMContentLoaded", resolve));
-  const remove = (selector) => document.querySelectorAll(selector).forEach((element) => element.remove());
-  // The header stays until the app has its own.
-  if (isElsewhere) parsed.then(() => remove(opensEmbed ? ".first-frame" : ".first-frame > :not(.bar)"));
 
   /** Where a link leads elsewhere, the first frame is on its scenario's own page: of that in somebody's frame, which may have
    * any size, the sentence. Of what is no scenario's, none is asked for. */
@@ -395,7 +392,7 @@
     // An embed plays from the start.
     const sentence = frame.querySelector(".narration");
     if (isFrame && sentence) sentence.textContent = sentence.dataset.start;
-    remove(".first-frame");
+    document.querySelectorAll(".first-frame").forEach((other) => other.remove());
     delete root.dataset.elsewhere;
     root.lang = page.documentElement.lang;
     document.body.prepend(frame);

@@ -128,7 +128,12 @@ pub fn App() -> Html {
     });
     let notice = use_notice(&app);
     let help = use_help(&app);
+    // A link that looks like a composed figure has loaded only that, but an error in the figure shows the whole run.
+    let scenario = &state.player.run.scenario;
+    let is_uncomposed = state.frame.embedded && scenario.figure_edits.is_some() && !state.is_composed_embed();
+    let has_chunks = chunks::use_chunks(is_uncomposed.then(|| format!("later {}", scenario.protocol.id())));
     let page = match &state.route {
+        Route::Scenario if is_uncomposed && !has_chunks => Html::default(),
         Route::Front => front(&app),
         Route::Scenario if state.is_composed_embed() => html! { <main>{ live::stage(&app) }</main> },
         Route::Scenario | Route::Uncompiled(_) => html! { <ScenarioPage app={app.clone()} /> },

@@ -100,7 +100,9 @@ pub async fn load_for(link: &str) -> bool {
     for other in address.pairs().filter(|pair| ["scene", "beside"].contains(&pair.key.text())) {
         ids.extend(other.value.text().split(';').next());
     }
-    if ids.iter().any(|id| is_unknown(id)) {
+    // A link is first read as it is written.
+    let is_mended = Address::read(link, |written| Ok::<_, ()>(written.path().text() != address.path().text()));
+    if is_mended == Ok(true) || ids.iter().any(|id| is_unknown(id)) {
         // The error suggests the nearest of all scenarios.
         return load_named(WHOLE_CATALOGUE).await && load_named(ERROR_PAGE).await;
     }

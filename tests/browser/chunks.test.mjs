@@ -2,8 +2,9 @@
 
 import { test } from "node:test";
 import assert from "node:assert/strict";
+import { readdirSync } from "node:fs";
 import { open, started } from "./lib/browser.mjs";
-import { chunkFiles, chunksAmong, protocolFiles } from "./lib/chunks.mjs";
+import { FRONT, chunkFiles, chunksAmong, protocolFiles } from "./lib/chunks.mjs";
 import { faultline } from "./lib/command.mjs";
 import { actions, address, follow, panel, press, question, section } from "./lib/laboratory.mjs";
 import { post } from "./lib/post.mjs";
@@ -11,7 +12,6 @@ import { concluded } from "./lib/search.mjs";
 import { browser, site } from "./lib/stage.mjs";
 import { idle, until } from "./lib/wait.mjs";
 
-const FRONT = ["live", "front", "locks", "redis-lock.sandbox"];
 const DIES = "1/2pc-coordinator-dies";
 
 /** Opens a link with nothing loaded in advance. */
@@ -51,7 +51,10 @@ test("a scenario's ID begins with its protocol's, by which the page finds its ch
   assert.deepEqual(scenarios.filter(({ id, protocol }) => !id.startsWith(protocol) || !chunks.has(protocol)).map(({ id }) => id), []);
 });
 
-for (const { id, protocol } of scenarios.filter(({ protocol }, place) => protocol !== scenarios[place - 1]?.protocol)) {
+const firsts = scenarios.filter(({ protocol }, place) => protocol !== scenarios[place - 1]?.protocol);
+const PROGRAMS = readdirSync(new URL("../../crates/protocols/systems/src", import.meta.url)).map((folder) => folder.replaceAll("_", "-"));
+
+for (const { id, protocol } of firsts) {
   test(`${id} is shown, played, broken and shared without another protocol`, () =>
     visiting(`1/${id}`, async (page, visit) => {
       await idle(page);
@@ -65,6 +68,18 @@ for (const { id, protocol } of scenarios.filter(({ protocol }, place) => protoco
       // A protocol's ID may begin with another's.
       assert.deepEqual(requestedProtocols(visit).filter((name) => !id.startsWith(name)), [], protocol);
     }));
+}
+
+for (const [picture, viewport] of [["timeline", { width: 1440, height: 900 }], ["live", { width: 390, height: 844 }], ["subject", { width: 820, height: 1180 }]]) {
+  test(`a changed scenario of each protocol in Rust opens as the ${picture} picture without the code for input`, () =>
+    visiting(DIES, async (page, visit) => {
+      for (const { id } of firsts.filter(({ protocol }) => !PROGRAMS.includes(protocol))) {
+        await follow(page, `1/${id}?seed=7&picture=${picture}`);
+        await idle(page);
+      }
+      assert.ok(requestedProtocols(visit).includes("raft"));
+      assert.ok(!chunksAmong(visit.requests).includes("later"));
+    }, { viewport }));
 }
 
 const PAGES = [

@@ -10,6 +10,7 @@ import { copied, copiedLink, follow, panel, share, unfold } from "./lib/laborato
 import { dropped } from "./lib/mouse.mjs";
 import { answer } from "./lib/sql.mjs";
 import { browser, site } from "./lib/stage.mjs";
+import { idle } from "./lib/wait.mjs";
 
 const program = "1/own?drop=bank:charge-reply:api";
 
@@ -116,6 +117,8 @@ test("a link has the scenario's page only if its preview is true, and never the 
     [program, ""],
   ]) {
     await follow(page, link);
+    // Until its chunks have come, the button is that of the previous run.
+    await idle(page);
     await panel(page);
     assert.ok((await copiedLink(page)).startsWith(`${site.url}${folder}#${link.split("?")[0]}?`), link);
     for (const format of ["embed", "frame", "markdown", "picture"]) {

@@ -3,7 +3,7 @@
 import { after, before, test } from "node:test";
 import assert from "node:assert/strict";
 import { launch, open, playing, started } from "./lib/browser.mjs";
-import { chunkFiles, chunksAmong } from "./lib/chunks.mjs";
+import { FRONT, chunkFiles, chunksAmong } from "./lib/chunks.mjs";
 import { playEvents } from "./lib/live.mjs";
 import { serve } from "./lib/server.mjs";
 import { fastForward, idle } from "./lib/wait.mjs";
@@ -76,7 +76,7 @@ test("the front page paints early, plays with its own chunks, and arrives compre
     await idle(page);
     const isAskedFor = (file) => visit.requests.some((address) => address.endsWith(file));
     assert.deepEqual(sheets.filter(isAskedFor), []);
-    assert.deepEqual(chunksAmong(visit.requests), ["live", "front", "locks", "redis-lock.sandbox"]);
+    assert.deepEqual(chunksAmong(visit.requests), FRONT);
     assert.ok(site.requests.every((request) => request.encoding === "br"));
     visit.assertQuiet();
     await visit.close();

@@ -180,12 +180,13 @@ test("without scripts the front page lists the subjects, and leads to their chap
   await visit.close();
 });
 
-test("the front page opens in the visitor's language, with one first frame, and a link elsewhere with none of it", async () => {
+test("the front page opens in the visitor's language, with one first frame, and a link elsewhere with only its header", async () => {
   for (const [locale, path, seen] of [["en", "", "en"], ["zh-CN", "", "zh-Hans"], ["en", "#1/2pc?seed=7", undefined]]) {
     const visit = await open(browser, "about:blank", { origins: [site.origin, "null"], locale });
     await visit.page.route("**/*.wasm", () => {});
     await visit.page.goto(site.url + path, { waitUntil: "load" });
-    const shown = await visit.page.locator(".first-frame").evaluateAll((frames) => frames.filter((frame) => frame.checkVisibility()).map(({ lang }) => lang));
+    const shown = await visit.page.locator(".first-frame main").evaluateAll((all) => all.filter((it) => it.checkVisibility()).map((it) => it.parentElement.lang));
+    assert.equal(await visit.page.locator(".first-frame .bar:visible").count(), 1);
     assert.deepEqual(shown, seen ? [seen] : [], `${locale} ${path}`);
     visit.assertQuiet();
     await visit.close();

@@ -5,6 +5,7 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { open, started } from "./lib/browser.mjs";
+import { FRONT, chunkFiles } from "./lib/chunks.mjs";
 import { answer, graded, paste } from "./lib/course.mjs";
 import { question } from "./lib/laboratory.mjs";
 import { edit, editor, text } from "./lib/program.mjs";
@@ -23,8 +24,14 @@ const STYLES = /(?<=\/run-)[0-9a-f]+/;
  */
 async function outdated({ path, folder = path.split("#")[0], hash, staleLoads = 1, hasModule = true }, act) {
   const html = await readFile(join(dist, folder, "index.html"), "utf8");
-  const module = hash === MODULE && hasModule && (await readFile(join(dist, `page-${MODULE.exec(html)}_bg.wasm`)));
-  const site = await serve({ files: module ? { [`/page-${OLD_HASH}_bg.wasm`]: module } : {} });
+  // The front page has started before the deployment.
+  const files = {};
+  if (hash === MODULE && hasModule) {
+    for (const file of [`page-${MODULE.exec(html)}_bg.wasm`, ...FRONT.map((name) => chunkFiles().get(name))]) {
+      files[`/${file.replace(MODULE.exec(html), OLD_HASH)}`] = await readFile(join(dist, file));
+    }
+  }
+  const site = await serve({ files });
   const visit = await open(browser, "about:blank", { reducedMotion: "reduce" });
 
   let loads = 0;

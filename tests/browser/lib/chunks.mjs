@@ -6,6 +6,9 @@ import { dist } from "./server.mjs";
 
 /** @typedef {import("./wait.mjs").Target} Target */
 
+/** The chunks with which the front page starts. */
+export const FRONT = ["live", "front", "locks", "redis-lock.sandbox"];
+
 const frontPage = () => readFileSync(join(dist, "index.html"), "utf8");
 
 /** Each chunk's file by its name. The files are relative to the page, which is the front page by default. */
