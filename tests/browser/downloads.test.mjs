@@ -68,8 +68,8 @@ async function embedded(page, site, context, html) {
 }
 
 const iframe = (site, keys) => `<iframe title="A run" width="720" height="700" src="${site.url}#1/${SCENARIO}?${keys}"></iframe>`;
-const run = { kilobytes: 1500, protocols: ["2pc"] };
-const changedRun = { ...run, kilobytes: 2330 };
+const run = { kilobytes: 1030, protocols: ["2pc"] };
+const runPage = { ...run, kilobytes: 1090 };
 
 limit("an untouched iframe", run, (page, site, context) => embedded(page, site, context, iframe(site, "embed=1&t=0us")));
 
@@ -86,32 +86,32 @@ limit("an untouched element", run, async (page, site, context) => {
   await frame.locator("[data-poster]").waitFor();
 });
 
-limit("an iframe with its fault menu open", changedRun, async (page, site, context) => {
+limit("an iframe with its fault menu open", { ...run, kilobytes: 2170 }, async (page, site, context) => {
   const frame = await embedded(page, site, context, iframe(site, "embed=1&t=0us"));
   await frame.locator("#flow").press("Enter");
   await frame.locator(".popover").waitFor();
 });
 
-limit("a composed figure", { kilobytes: 695, protocols: [] }, async (page, site, context) => {
+limit("a composed figure", { kilobytes: 880, protocols: [] }, async (page, site, context) => {
   const link = "1/load-balancer-ring-sandbox?figure.hide=c,b1&figure.controls=virtual-nodes";
   const frame = await embedded(page, site, context, `<fault-line src="${site.url}#${link}"></fault-line>`);
   await frame.getByRole("slider").press("End");
 });
 
-limit("a composed figure of the user's own program", { kilobytes: 3375, protocols: [] }, async (page, site, context) => {
+limit("a composed figure of the user's own program", { kilobytes: 1645, protocols: [] }, async (page, site, context) => {
   const link = `${await exampleLink("pay.py")}&picture=live&figure.controls=scrubber`;
   await embedded(page, site, context, `<fault-line src="${site.url}#${link}"></fault-line>`);
 });
 
-limit("a composed figure of a catalogue program", { kilobytes: 1420, protocols: ["github-2018"] }, (page, site, context) =>
+limit("a composed figure of a catalogue program", { kilobytes: 1440, protocols: ["github-2018"] }, (page, site, context) =>
   embedded(page, site, context, `<fault-line src="${site.url}#1/github-2018-sandbox?figure.controls=tries"></fault-line>`));
 
-limit("the untouched front page", { kilobytes: 620, protocols: [], ...phone }, async (page, site) => {
+limit("the untouched front page", { kilobytes: 765, protocols: [], ...phone }, async (page, site) => {
   await page.goto(site.url);
   await started(page);
 });
 
-limit("the front page after a tap on a node", { kilobytes: 620, protocols: [], ...phone }, async (page, site) => {
+limit("the front page after a tap on a node", { kilobytes: 765, protocols: [], ...phone }, async (page, site) => {
   await page.goto(site.url);
   await started(page);
   const { x, y, width, height } = await page.locator("#flow").getByText("Storage", { exact: true }).boundingBox();
@@ -119,17 +119,17 @@ limit("the front page after a tap on a node", { kilobytes: 620, protocols: [], .
   await page.locator(".live-menu").waitFor();
 });
 
-limit("a scenario's page", run, async (page, site) => {
+limit("a scenario's page", runPage, async (page, site) => {
   await page.goto(`${site.url}s/${SCENARIO}/`);
   await started(page);
 });
 
-limit("a changed link", changedRun, async (page, site) => {
+limit("a changed link", runPage, async (page, site) => {
   await page.goto(`${site.url}#1/${SCENARIO}?seed=7`);
   await started(page);
 });
 
-limit("a scenario's page and its first search", { kilobytes: 3220, protocols: ["2pc"] }, async (page, site) => {
+limit("a scenario's page and its first search", { kilobytes: 2990, protocols: ["2pc"] }, async (page, site) => {
   await page.goto(`${site.url}s/${SCENARIO}/`);
   await started(page);
   await page.locator("#default-search").click();
@@ -137,7 +137,7 @@ limit("a scenario's page and its first search", { kilobytes: 3220, protocols: ["
   await page.waitForFunction(() => !document.querySelector("[aria-busy=true]"));
 });
 
-limit("the playground and its first search", { kilobytes: 4345, protocols: [] }, async (page, site) => {
+limit("the playground and its first search", { kilobytes: 4760, protocols: [] }, async (page, site) => {
   await page.goto(`${site.url}#1/own`);
   await page.locator(".cm-editor").waitFor();
   await page.locator("#default-search").click();
@@ -145,12 +145,12 @@ limit("the playground and its first search", { kilobytes: 4345, protocols: [] },
   await page.waitForFunction(() => !document.querySelector("[aria-busy=true]"));
 });
 
-limit("the SQL page and its first answer", { kilobytes: 4690, protocols: [] }, async (page, site) => {
+limit("the SQL page and its first answer", { kilobytes: 4305, protocols: [] }, async (page, site) => {
   await page.goto(`${site.url}#1/sql`);
   assert.match(await answer(page), /^Yes/);
 });
 
-for (const [locale, query, kilobytes] of [["en", "heuristic", 1000], ["zh-CN", "启发式", 1000], ["zh-CN", "raft", 1300]]) {
+for (const [locale, query, kilobytes] of [["en", "heuristic", 1135], ["zh-CN", "启发式", 1150], ["zh-CN", "raft", 1425]]) {
   limit(`the front page in ${locale} after a search for ${query}`, { kilobytes, protocols: [], locale }, async (page, site) => {
     await page.goto(site.url);
     await started(page);

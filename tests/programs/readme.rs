@@ -86,12 +86,12 @@ fn the_figures_of_the_readmes_are_those_of_their_sources() {
     };
     let first_paint_kb = numbers(after(BENCHMARKS, "| The front page's first paint"))[0];
     let downloads = [
-        &download("| The front page, untouched |")[..],
+        &download("| The front page, untouched")[..],
         &[first_paint_kb],
-        &download("| The same after a tap on a node |"),
+        &download("| The same after a search in English"),
         &download("| An iframe or an element, untouched"),
         &download("| A scenario's page |"),
-        &download("| The same after the default search |"),
+        &download("| A scenario's page and its first search |"),
     ]
     .concat();
 
