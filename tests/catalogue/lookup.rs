@@ -23,21 +23,21 @@ fn published(has_english: bool, has_chinese: bool) -> Lookup {
     Lookup::of(Corpus::of_editions(english, chinese).expect("a language"))
 }
 
-/// The index of a reader who searches in their own language.
-fn lookup_for(query: &str) -> &'static Lookup {
-    match languages_for(query, language_of(query))[..] {
+fn lookup_for(query: &str, reader: Language) -> &'static Lookup {
+    match languages_for(query, reader)[..] {
         [Language::English] => &ENGLISH,
         [Language::SimplifiedChinese] => &CHINESE,
         _ => &BOTH,
     }
 }
 
+/// For a reader who searches in their own language.
 fn search(query: &str) -> Results<'static> {
-    lookup_for(query).search(query)
+    lookup_for(query, language_of(query)).search(query)
 }
 
 fn found(query: &str) -> Vec<&'static str> {
-    lookup_for(query).find(query)
+    lookup_for(query, language_of(query)).find(query)
 }
 
 fn stops(query: &str) -> Vec<&'static str> {
@@ -325,7 +325,7 @@ fn a_chapter_title_comes_first_with_its_answer() {
         let chapter = faultline_chapters::CHAPTERS.iter().find(|chapter| chapter.id == id).unwrap();
         for language in [Language::English, Language::SimplifiedChinese] {
             let title = subject.name.in_language(language);
-            let found = search(title).chapters(language);
+            let found = lookup_for(title, language).search(title).chapters(language);
             let first = found.first().map(|first| (&*first.title.text, &*first.answer.text));
             assert_eq!(first, Some((title, chapter.answer.in_language(language))));
         }
@@ -364,16 +364,16 @@ fn excerpts_are_in_the_language_of_the_reader() {
     let is_english_prose = |text: &str| [" the ", " is ", " and "].iter().any(|word| text.contains(word));
     for query in ["mysql", "mysql 幻读", "redis", "hash", "timeout", "lease", "宕机", "主从切换", "令牌桶和漏桶的区别"]
     {
-        let results = search(query);
-        for hit in results.matches.iter().chain(&results.related) {
-            for reason in results.reasons(hit, Language::English) {
-                let text = reason.excerpt.text;
-                assert!(language_of(&text) == Language::English || query.contains(&text), "{query}: {text}");
-            }
-            for reason in results.reasons(hit, Language::SimplifiedChinese) {
-                let text = reason.excerpt.text;
-                assert!(language_of(&text) != Language::English || !is_english_prose(&text), "{query}: {text}");
-            }
+        let excerpts = |reader| {
+            let results = lookup_for(query, reader).search(query);
+            let hits = results.matches.iter().chain(&results.related);
+            hits.flat_map(|hit| results.reasons(hit, reader)).map(|reason| reason.excerpt.text).collect::<Vec<_>>()
+        };
+        for text in excerpts(Language::English) {
+            assert!(language_of(&text) == Language::English || query.contains(&text), "{query}: {text}");
+        }
+        for text in excerpts(Language::SimplifiedChinese) {
+            assert!(language_of(&text) != Language::English || !is_english_prose(&text), "{query}: {text}");
         }
     }
 }
