@@ -116,6 +116,7 @@
     const isField = source.matches("input");
     if (pending.has(id) || (type === "focusin") !== isField) return;
     pending.add(id);
+    announced(new Promise((resolve) => whenPresent(`${started}, #failure, #updated`, resolve)));
     if (id !== "flow") {
       return whenPresent(`#${id}`, (control) => {
         control.focus({ preventScroll: true });
@@ -304,7 +305,9 @@
   let waiting = 0;
   /** Shows the progress while the user waits for this. The style sheet delays the notice, so that it does not flash. */
   function announced(work) {
-    if (!waiting++) {
+    waiting += 1;
+    // The app's first render has removed an earlier notice.
+    if (!document.getElementById("loading")) {
       showNotice("loading", "status", say("Loading…", "正在加载…"), Object.assign(document.createElement("progress"), { ariaHidden: true }));
       showProgress();
     }

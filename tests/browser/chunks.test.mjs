@@ -145,6 +145,21 @@ test("a query loads no protocol, and the index only in the languages of its read
     assert.deepEqual(chunksAmong(visit.requests).filter((name) => !FRONT.includes(name)), ["lookup"]);
   }));
 
+test("a query that is typed before the app has arrived shows progress, and then its results in view", async () => {
+  const { page, close } = await open(browser, "about:blank", { origins: [site.origin], viewport: { width: 1280, height: 800 } });
+  const release = await withhold(page, "live");
+  await page.goto(site.url);
+  await page.locator(".first-frame .find input:visible").fill("raft");
+  await page.locator("#loading progress").waitFor();
+
+  release();
+  const summary = page.locator("#topics .to-chapter").first();
+  await summary.waitFor();
+  assert.ok((await summary.boundingBox()).y < 400);
+  await page.locator("#loading").waitFor({ state: "detached" });
+  await close();
+});
+
 test("without its published files, a query gets the same results from the protocols", async () => {
   const results = [];
   for (const isPublished of [true, false]) {

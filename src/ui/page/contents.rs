@@ -54,6 +54,9 @@ pub fn Contents(contents: &ContentsProps) -> Html {
                 let typed = field.value().trim().to_owned();
                 environment::keep_query(&typed);
                 query.set(typed);
+                if is_low_on_screen(&field) {
+                    environment::go_to("search");
+                }
             }
         }
     };
@@ -106,6 +109,11 @@ pub fn Contents(contents: &ContentsProps) -> Html {
             { all_scenarios(contents, *opened >> ALL_SCENARIOS & 1 == 1, has_protocol, toggle.reform(|_| ALL_SCENARIOS)) }
         </>
     }
+}
+
+/// The results would begin below the fold.
+fn is_low_on_screen(field: &HtmlInputElement) -> bool {
+    field.get_bounding_client_rect().top() > f64::from(gloo::utils::document_element().client_height()) / 2.0
 }
 
 /// On a phone, scrolls the field to the top: the keyboard would cover the results.
