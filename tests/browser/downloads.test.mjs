@@ -137,7 +137,7 @@ limit("a scenario's page and its first search", { kilobytes: 2990, protocols: ["
   await page.waitForFunction(() => !document.querySelector("[aria-busy=true]"));
 });
 
-limit("the playground and its first search", { kilobytes: 4760, protocols: [] }, async (page, site) => {
+limit("the playground and its first search", { kilobytes: 4660, protocols: [] }, async (page, site) => {
   await page.goto(`${site.url}#1/own`);
   await page.locator(".cm-editor").waitFor();
   await page.locator("#default-search").click();

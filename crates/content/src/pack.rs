@@ -41,6 +41,9 @@ fn pack() -> Result<()> {
         }
 
         let folder = scenarios.folder();
+        if names.contains(&format!("{folder:?}")) {
+            return Err(scenarios.root().error(format!("another family has a folder `{folder}` too; rename one")));
+        }
         emit(&format!("{folder}.scenarios"), &content.scenarios)?;
         emit(&format!("{folder}.sandboxes"), &content.sandboxes)?;
         emit(&format!("{folder}.annotations"), &content.annotations)?;

@@ -1,7 +1,6 @@
 //! What the search of topics indexes beside the protocols and their scenarios.
 
 use crate::leaked;
-use faultline_text::Text;
 use serde::{Deserialize, Serialize};
 
 /// A group of synonymous keywords: products, abbreviations, interview terms and common misspellings.
@@ -45,13 +44,4 @@ pub enum Kind {
         #[serde(deserialize_with = "leaked")]
         alternatives: &'static [[&'static str; 2]],
     },
-}
-
-impl Paragraph {
-    /// Its question and the answer, if it is such a pair.
-    pub fn parts(&self) -> Option<[Text; 2]> {
-        let [en, zh] = [self.en.split_at(self.first_bytes[0]), self.zh.split_at(self.first_bytes[1])];
-        let parts = [Text::new(en.0, zh.0), Text::new(en.1.trim_start(), zh.1)];
-        matches!(self.kind, Kind::FollowUp(_) | Kind::Stop { .. }).then_some(parts)
-    }
 }
