@@ -172,7 +172,7 @@
   const opensMore = /[?&](view=|compare=|beside=|order=|reveal|figure\.|assume\.|picture=pair|only=panel|embed=(?!1))/;
 
   /** The part of each page without a catalogue run. */
-  const pages = { own: "own", sql: "sql", history: "later", shop: "shop", compare: "comparison", talk: "later" };
+  const pages = { own: "language", sql: "sql", history: "later", shop: "shop", compare: "comparison", talk: "later" };
   /** Its sandbox is on the front page, and behind every other page without a run. */
   const frontProtocol = "redis-lock";
 
@@ -200,14 +200,16 @@
 
     const runs = [...own, ...mentioned(link)];
     const isSandbox = id.endsWith("-sandbox");
+    // The app reads an embed's program, and asks for what it uses.
+    const ofProgram = mentionsOwn(link) && (isInEmbed(link) && id === "own" ? "language" : "own");
     if (isInEmbed(link) && isComposed(link)) {
       if (isSandbox && !runs.some(isProgram)) return called("composed", ...runs.map(({ name }) => `${name}.sandbox`));
-      return [...runs, ...called("composed", "story", mentionsOwn(link) && "language")];
+      return [...runs, ...called("composed", "story", ofProgram)];
     }
-    if (!id || !own.length) return [...runs, ...called("later", "front", pages[id], mentionsOwn(link) && (isInEmbed(link) && id === "own" ? "language" : "own"))];
+    if (!id || !own.length) return [...runs, ...called("later", "front", pages[id], ofProgram)];
 
     const shown = /[?&]picture=(live|timeline|steps|subject)/.exec(link)?.[1] ?? (/[?&]only=/.test(link) ? "timeline" : !isInEmbed(link) && picture);
-    if (opensMore.test(link) || shown === "pair" || runs.some(isProgram)) return [...runs, ...called("later", mentionsOwn(link) && "own")];
+    if (opensMore.test(link) || shown === "pair" || runs.some(isProgram)) return [...runs, ...called("later", ofProgram)];
     return [...runs, ...called(isInEmbed(link) ? "run" : "page", shown, isSandbox && "live")];
   }
   /** A frame stays an embed, whatever link its host loads. */
@@ -222,7 +224,8 @@
 
   /** The parts for a need (src/ui/chunks.rs), each after those that it needs. */
   function wanted(need) {
-    const needed = need.startsWith("#") ? ofLink(need.slice(1)) : ofNames(need);
+    const [names, link] = need.split(/#([^]*)/);
+    const needed = [...ofNames(names), ...(link === undefined ? [] : ofLink(link))];
     // After one protocol, the page would miss the next.
     for (const part of missed.map((number) => parts[number]).filter(Boolean)) {
       needed.push(part, ...called("later", "front", (part.scenarios || part.name.endsWith(".sandbox")) && "*"));
@@ -366,6 +369,9 @@
   });
   const module = (isElsewhere || !glue ? Promise.resolve() : seen).then(() => wasm && download(main, wasm));
   const parsed = new Promise((resolve) => addEventListener("DOMContentLoaded", resolve));
+  const remove = (selector) => document.querySelectorAll(selector).forEach((element) => element.remove());
+  // The header stays until the app has its own. Its margins depend on the page's outermost elements.
+  if (isElsewhere) parsed.then(() => remove(opensEmbed ? ".first-frame" : ".first-frame main > * > *"));
 
   /** Where a link leads elsewhere, the first frame is on its scenario's own page: of that in somebody's frame, which may have
    * any size, the sentence. Of what is no scenario's, none is asked for. */
@@ -395,7 +401,7 @@
     // An embed plays from the start.
     const sentence = frame.querySelector(".narration");
     if (isFrame && sentence) sentence.textContent = sentence.dataset.start;
-    document.querySelectorAll(".first-frame").forEach((other) => other.remove());
+    remove(".first-frame");
     delete root.dataset.elsewhere;
     root.lang = page.documentElement.lang;
     document.body.prepend(frame);
@@ -543,7 +549,9 @@
     if (data.ask === "status") return source.postMessage({ faultline: 1, hasFailed: Boolean(document.querySelector("#failure, #unavailable, #updated")) }, "*");
     if (!rest) return;
     const hasLink = ["load", "return"].includes(data.do) && typeof data.link === "string" && data.link.length <= linkLengthMax;
-    const need = hasLink ? `#${data.link.replace(/#\?secret=.*/, "").split("#").pop()}` : "";
+    const link = hasLink && data.link.replace(/#\?secret=.*/, "").split("#").pop();
+    // The app opens it at once, and so cannot ask for the error page or for what a program uses.
+    const need = hasLink ? `${plain.test(link) ? "" : "later front"}${mentionsOwn(link) ? " own" : ""}#${link}` : "";
     if (!commands.mustHold(need)) return;
     event.stopImmediatePropagation();
     commands.hold(need, () => dispatchEvent(new MessageEvent("message", { data, origin, source })));

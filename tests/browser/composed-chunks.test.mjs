@@ -5,6 +5,7 @@ import { test } from "node:test";
 import { inPost, laptop, visiting } from "./lib/author.mjs";
 import { chunksAmong } from "./lib/chunks.mjs";
 import { composedLinks, useEverything } from "./lib/composed.mjs";
+import { exampleLink } from "./lib/program.mjs";
 import { site } from "./lib/stage.mjs";
 
 const AT_ONCE = 3;
@@ -47,5 +48,9 @@ test("a host can seek in a composed figure, and load any other link into its fra
     await post.waitForFunction(() => /t=/.test(document.querySelector("fault-line").now));
     await figure.evaluate((it) => it.load("1/2pc-coordinator-dies?picture=steps"));
     await frame.locator(".sequence li").first().waitFor();
+    await figure.evaluate((it, link) => it.load(link), await exampleLink("pay.py"));
+    await frame.locator(".program-listing").waitFor({ state: "attached" });
+    await figure.evaluate((it) => it.load("1/3pc?crash=nobody@1ms"));
+    await frame.locator(".trouble").waitFor();
   });
 });
