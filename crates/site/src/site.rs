@@ -59,7 +59,7 @@ pub fn write_with(
     site.interview()?;
     site.search()?;
     if let Some(base) = base {
-        save(&folder.join("sitemap.xml"), &site_map(catalogue, base))?;
+        save(&folder.join("sitemap.xml"), site_map(catalogue, base))?;
     }
     let scenario_files: usize = counts.iter().map(|count| count.0).chain(cited_files).sum();
     let chapter_files: usize = counts.iter().map(|count| count.1).sum();
@@ -110,7 +110,7 @@ impl<'a> Site<'a> {
     /// Reads the shell and writes the style sheet that the pages share.
     fn open(catalogue: Catalogue, folder: &'a Path, base: Option<&'a str>) -> Result<Site<'a>, Failure> {
         let shell = Shell::read(catalogue, folder)?;
-        save(&folder.join(FIRST_SHEET), &first_sheet(folder)?)?;
+        save(&folder.join(FIRST_SHEET), first_sheet(folder)?)?;
         Ok(Site { catalogue, folder, base, shell })
     }
 
