@@ -37,13 +37,6 @@ struct Node {
 }
 
 impl Browser {
-    /// The command for a script in the browser tests' folder.
-    pub fn run(&self, script: &str) -> Command {
-        let mut node = command(&self.node.program);
-        node.current_dir(folder()).env(CHROMIUM_VARIABLE, &self.chromium).arg(script);
-        node
-    }
-
     /// The command that runs these test files with Node's test runner. They compare the page's results with those of
     /// `command_line`.
     pub fn run_tests(&self, files: &[PathBuf], concurrency: usize, command_line: &Path) -> Command {
