@@ -542,6 +542,8 @@
   // A host's commands to an embed (src/ui/embedding/order.rs) keep their order while one waits for the parts of its link.
   const commands = eventQueue();
   const linkLengthMax = 64 * 1024;
+  /** The link that the app is opening for its host. One that names no scenario misses the other protocols. */
+  let hostLink;
   addEventListener("message", (event) => {
     const { data, origin, source } = event;
     if (source !== parent || data?.faultline !== 1) return;
@@ -552,7 +554,11 @@
     const link = hasLink && data.link.replace(/#\?secret=.*/, "").split("#").pop();
     // The app opens it at once, and so cannot ask for the error page or for what a program uses.
     const need = hasLink ? `${plain.test(link) ? "" : "later front"}${mentionsOwn(link) ? " own" : ""}#${link}` : "";
-    if (!commands.mustHold(need)) return;
+    if (!commands.mustHold(need)) {
+      hostLink = link;
+      setTimeout(() => (hostLink = undefined));
+      return;
+    }
     event.stopImmediatePropagation();
     commands.hold(need, () => dispatchEvent(new MessageEvent("message", { data, origin, source })));
   });
@@ -630,7 +636,9 @@
     reportFailure: (file) => void recover(file, false),
     /** Rust cannot wait in the middle of a call, or go on after this. The address has its state, apart from unsaved text. */
     miss(number, slot) {
-      history.replaceState(history.state, "", `?missed=${[...missed, number]}${location.hash}`);
+      const kept = /[?&]readonly=1/.test(location.hash) ? "embed=1&readonly=1" : "embed=1";
+      const fragment = hostLink ? `#${hostLink}${hostLink.includes("?") ? "&" : "?"}${kept}` : location.hash;
+      history.replaceState(history.state, "", `?missed=${[...missed, number]}${fragment}`);
       if (!hasUserText && !isReloading) {
         isReloading = true;
         location.reload();

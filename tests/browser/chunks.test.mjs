@@ -313,6 +313,18 @@ test("a call that comes too early starts the page again with its chunk, but spar
   await visit.close();
 });
 
+test("a host that loads a misspelt scenario gets the error page", async () => {
+  const blog = await post(site, `<iframe width="720" height="600" src="${site.url}#${DIES}?embed=1&t=0us"></iframe>`, { element: false });
+  const visit = await open(browser, blog.url, { origins: [site.origin], reducedMotion: "reduce" });
+  const frame = visit.page.frameLocator("iframe");
+  await frame.locator("#flow").waitFor();
+  await visit.page.evaluate(() => frames[0].postMessage({ faultline: 1, do: "load", link: "1/2pc-coordinator-died" }, "*"));
+  await frame.locator(`.trouble a.onward[href='#${DIES}']`).waitFor();
+  assert.equal(visit.misses.splice(0).length, 1);
+  await visit.close();
+  await blog.close();
+});
+
 test("a touch that scrolls past an embed loads nothing, and its host's commands wait in their order", async () => {
   const blog = await post(site, `<iframe width="720" height="600" src="${site.url}#${DIES}?embed=1&t=0us"></iframe>`, { element: false });
   const visit = await open(browser, blog.url, { origins: [site.origin], reducedMotion: "reduce" });
