@@ -15,6 +15,7 @@
 
 pub mod runner;
 
+use super::chunks::use_chunks;
 use super::context::{AppContext, Dispatcher};
 use super::scheduler::{self, Cost, Priority, Slot};
 use faultline_figure::ShownRun;
@@ -58,10 +59,14 @@ pub fn use_jobs(app: &AppContext) {
     };
     {
         let runner = runner.clone();
-        use_effect_with(player.run.clone(), move |run| match is_begun(run) {
-            true => runner.run(run.scenario.clone()),
-            false if !run.is_remote() => runner.cancel(),
-            false => {}
+        // A link alone can ask for a long run.
+        let can_finish = use_chunks(is_begun(&player.run).then(|| "later".to_owned()));
+        use_effect_with((player.run.clone(), can_finish), move |(run, can_finish)| {
+            if *can_finish {
+                runner.run(run.scenario.clone());
+            } else if !is_begun(run) && !run.is_remote() {
+                runner.cancel();
+            }
         });
     }
     {
